@@ -10,16 +10,40 @@ import { BaseCommand, example, type CommandInput } from '../cli/base-command.js'
 export default class Submit extends BaseCommand<typeof Submit, SubmitResult> {
   static override summary = 'Run your own Spark application on the cluster';
   static override description =
-    "Requires a launched cluster. Uploads the jar and runs the driver on a Spark host, with Spark's Kafka connector on the classpath of the driver and executors. Streams the driver's output; Ctrl-C stops the application. The arguments after -- are passed to the application unchanged.";
+    "Requires a launched cluster. Uploads a jar, or a PySpark script with the modules that it imports, and runs the driver on a Spark host, with Spark's Kafka connector on the classpath of the driver and executors. Streams the driver's output; Ctrl-C stops the application. The arguments after -- are passed to the application unchanged.";
   static override examples = [
     example('app.jar --class com.example.Top -- 192.168.1.1:2181 2', 'Pass two arguments and use all free cores'),
     example('app.jar --class com.example.Top --cores 2 --conf spark.streaming.blockInterval=100', 'Use two cores and set a Spark property'),
+    example(
+      'job.py --user etl --requirements requirements.txt -- orders',
+      'Run a PySpark script with its dependencies and the ACLs of a user',
+    ),
   ];
   static override strict = false;
-  static override usage = 'JAR --class CLASS [FLAGS] [-- ARGUMENT...]';
-  static override args = { jar: Args.string({ required: true, description: 'Local path of the application jar.' }) };
+  static override usage = 'FILE [--class CLASS] [FLAGS] [-- ARGUMENT...]';
+  static override args = {
+    file: Args.string({ required: true, description: 'Local path of the application jar, or of a Python script (Spark 4).' }),
+  };
   static override flags = {
-    class: Flags.string({ required: true, helpValue: 'CLASS', summary: 'Main class of the application.' }),
+    class: Flags.string({ helpValue: 'CLASS', summary: 'Main class of the application. Required for a jar.' }),
+    user: Flags.string({
+      helpValue: 'NAME',
+      summary: 'Give the application the ACLs of this user, through FAMS_OPS_KAFKA_OPTIONS and FAMS_OPS_KAFKA_PROPERTIES.',
+    }),
+    packages: Flags.string({
+      multiple: true,
+      multipleNonGreedy: true,
+      helpValue: 'GROUP:ARTIFACT:VERSION',
+      summary: 'Maven packages to put on the class path, separated by commas. Can be repeated.',
+    }),
+    requirements: Flags.string({ helpValue: 'FILE', summary: "pip's requirements file for a Python script." }),
+    files: Flags.string({
+      multiple: true,
+      multipleNonGreedy: true,
+      helpValue: 'PATH',
+      summary: 'Files or directories to put beside a Python script, separated by commas. Can be repeated.',
+    }),
+    python: Flags.string({ helpValue: 'PATH', summary: 'Python interpreter on the hosts. Default: python3.' }),
     on: Flags.string({
       helpValue: 'HOST',
       summary: 'Host to run the driver on. Default: a host with the calculator role, or else another Spark host.',
@@ -27,7 +51,10 @@ export default class Submit extends BaseCommand<typeof Submit, SubmitResult> {
     cores: Flags.integer({ min: 1, helpValue: 'N', summary: 'Total number of executor cores. Default: all free cores.' }),
     'driver-memory': Flags.string({ default: '512m', helpValue: 'SIZE', summary: 'Heap size of the driver.' }),
     'executor-memory': Flags.string({ default: '512m', helpValue: 'SIZE', summary: 'Heap size of each executor.' }),
-    name: Flags.string({ helpValue: 'NAME', summary: 'Application name, unless the application sets one. Default: the class name.' }),
+    name: Flags.string({
+      helpValue: 'NAME',
+      summary: 'Application name, unless the application sets one. Default: the name of the class or script.',
+    }),
     conf: Flags.string({
       multiple: true,
       multipleNonGreedy: true,
@@ -37,13 +64,18 @@ export default class Submit extends BaseCommand<typeof Submit, SubmitResult> {
   };
 
   protected override async act({ flags, argv, json }: CommandInput<typeof Submit>, flow: FlowOptions): Promise<Outcome<SubmitResult>> {
-    const [jar, ...rest] = argv;
-    if (jar === undefined) throw new AppError('USAGE', 'No application jar given.', { todo: ['Run "fams-ops submit --help" for usage.'] });
+    const [file, ...rest] = argv;
+    if (file === undefined) throw new AppError('USAGE', 'No jar or script given.', { todo: ['Run "fams-ops submit --help" for usage.'] });
     const { submit } = await import('../applications/flows/submit.js');
     return submit({
       ...flow,
-      jar,
-      mainClass: flags.class,
+      file,
+      mainClass: flags.class ?? null,
+      user: flags.user ?? null,
+      packages: flags.packages ?? [],
+      requirements: flags.requirements ?? null,
+      files: flags.files ?? [],
+      python: flags.python ?? null,
       arguments: rest,
       on: flags.on ?? null,
       cores: flags.cores ?? null,

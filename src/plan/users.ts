@@ -3,6 +3,7 @@ import { isApplication } from '../model/queries/applications.js';
 import { KAFKA_COMPONENT } from '../model/queries/instances.js';
 import { diffUserAcls, describeAcls, undeclaredPrincipals, type UndeclaredPrincipal } from '../model/queries/acls.js';
 import { currentQuotaOf, describeQuota, hasQuotaDrift } from '../model/queries/quotas.js';
+import { existingSubmitPrincipals } from '../model/queries/submit-principals.js';
 import { formatList } from '../util/text.js';
 import type { HostName, KafkaUser } from '../model/cluster.js';
 import type { DeploymentTier } from '../model/component.js';
@@ -100,11 +101,12 @@ export const planPrincipalAccess = (host: HostName, user: KafkaUser, security: C
     ({ consequences: _consequences, ...action }) => action,
   );
 
-/** A running application has the ACLs of its user, so it follows their changes without a `launch`. */
+/** A running application or submitted job has the ACLs of its user, so it follows their changes without a `launch`. */
 function planApplicationAccess(host: HostName, { cluster, specs }: ResolvedCluster, security: CredentialsAndAcls): UserPlan {
   const principals = componentUsers({ cluster, specs: specs.filter(({ name }) => isApplication(name)) });
   const assigned = principals.filter(({ name }) => security.managedUsers.includes(name));
-  return { actions: assigned.flatMap((user) => planPrincipalAccess(host, user, security)), notes: [] };
+  const ofJobs = existingSubmitPrincipals(cluster.users, security);
+  return { actions: [...assigned, ...ofJobs].flatMap((user) => planPrincipalAccess(host, user, security)), notes: [] };
 }
 
 export const componentUsersIn = (tier: DeploymentTier, { cluster, specs }: ResolvedCluster): readonly KafkaUser[] =>

@@ -1,16 +1,20 @@
-# submit-prepare.sh SUBMITTED JAR SHA256 MAIN_CLASS RUN: creates the directories for a Spark application and cleans up after finished runs.
-# Prints `there` if the jar exists with this checksum, otherwise `missing`.
-# Layout of SUBMITTED: jars/SHA/NAME.jar (recently used jars), home/CLASS (persistent working directory), run/ID (one per run).
+# submit-prepare.sh SUBMITTED NAME RUN JOBS_JAR [FILE SHA256]...: creates the directories for a Spark application and cleans up after
+# finished runs. Prints each FILE that does not exist with its checksum, or `outdated` if JOBS_JAR lacks classes that a run needs.
+# Layout of SUBMITTED: jars/SHA/FILE (recently used jars and archives), home/NAME (persistent working directory), run/ID (one per run).
 submitted=$1
-jar=$2
-sha256=$3
-work=$submitted/home/$4
-run=$submitted/run/$5
+work=$submitted/home/$2
+run=$submitted/run/$3
+# A zip file has the names of its entries uncompressed.
+if [ -r "$4" ] && ! grep -q fams/storage/ "$4"; then
+  echo outdated
+  exit 0
+fi
+shift 4
 kept=10
 umask 077
 
 # `process` and `sum` come from placing.sh.
-mkdir -p "$submitted/jars" "$submitted/run" "$work" "${jar%/*}" || exit 1
+mkdir -p "$submitted/jars" "$submitted/run" "$work" || exit 1
 for left in "$submitted"/run/*/; do
   if [ ! -r "$left/owner" ]; then
     # The run is about to start, or never started.
@@ -22,11 +26,14 @@ for left in "$submitted"/run/*/; do
 done
 mkdir "$run" || exit 1
 
-# Keep the most recently used jars. Deleting the jar of a running driver is safe, because the driver has it open.
-touch -- "${jar%/*}" || exit 1
+while [ $# -gt 0 ]; do
+  mkdir -p "${1%/*}" && touch -- "${1%/*}" || exit 1
+  sum "$1"
+  [ "$sum" = "$2" ] || printf '%s\n' "$1"
+  shift 2
+done
+
+# Keep the most recently used files. That is safe for a running driver, which has its jar open and its own links to the archives.
 cd "$submitted/jars" || exit 1
 # shellcheck disable=SC2012 # the names are hexadecimal checksums
 ls -1t | tail -n +$((kept + 1)) | while read -r old; do rm -rf -- "./$old"; done
-
-sum "$jar"
-if [ "$sum" = "$sha256" ]; then echo there; else echo missing; fi

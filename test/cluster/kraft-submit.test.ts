@@ -113,7 +113,7 @@ describeCluster("the manual's example application on Spark 4", options, ({ bed, 
     await first.ranks();
     await send(views(500));
     await first.ranks();
-    // The jar contains a password.
+    // A jar may contain secrets.
     for (const host of [1, 2]) {
       const { stdout } = await bed.exec(host, ['find', '/home/fams', '/tmp', '-name', 'ranking-1.jar', '-printf', '%m ']);
       expect(stdout).toMatch(/^([0-7]{2}[01] )+$/);

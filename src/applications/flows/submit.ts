@@ -1,13 +1,14 @@
-// submit: runs a user's Spark application, attached to its driver. Takes no lock: it may run for days and leaves the cluster unchanged.
+// submit: runs a user's Spark application, attached to its driver. Takes no lock, because it may run for days.
 import { randomUUID } from 'node:crypto';
-import { inspectApplicationJar, type ApplicationJar } from '../live/submit/application-jar.js';
+import { probePython } from '../live/software/host-python.js';
+import type { Program } from '../model/settings.js';
+import { instancesOf } from '../../model/queries/instances.js';
 import { javaReleaseOf } from '../../util/class-file.js';
 import { pluralize } from '../../util/text.js';
 import { RESERVED_SPARK_CONF, sparkDriverCommand, submittedAppsDir } from './submit/driver-command.js';
-import { sparkGenerationOf } from '../../streaming/index.js';
+import { JOBS_JAR, sparkGenerationOf, streamingJobsBundle } from '../../streaming/index.js';
 import { querySparkMasters, summarizeSparkMasters } from '../../streaming/live.js';
 import { AppError } from '../../errors/app-error.js';
-import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
 import { loadInventory } from '../../inventory/load.js';
 import { validateHeap } from '../../inventory/schema/fields.js';
 import type { HostName } from '../../model/cluster.js';
@@ -19,10 +20,15 @@ import type { FlowOptions, Outcome } from '../../run/options.js';
 import { requireHostsInInventory } from '../../run/scope.js';
 import { chooseSparkCoreCount, chooseDriverHost, requireDriverMemory, requireJavaVersion } from './submit/placement.js';
 import { runSparkDriver, collectSparkDriverStatus, type SparkDriverResult } from './submit/driver.js';
+import { inspectJob, obtainJobBundles, programOf, type Job, type JobBundles, type ProgramFlags } from './submit/job.js';
+import { createKafkaLogin, requireUser, type KafkaLogin } from './submit/kafka-login.js';
+import { requirePython } from './submit/python.js';
+import { kafkaSettings, mergeSettings, pythonSettings, storageSettings, type JobSettings } from './submit/settings.js';
+import { uploadJob } from './submit/upload.js';
 
-export interface SubmitOptions extends FlowOptions {
-  readonly jar: string;
-  readonly mainClass: string;
+export interface SubmitOptions extends FlowOptions, ProgramFlags {
+  /** The inventory user whose ACLs the application gets. */
+  readonly user: string | null;
   readonly arguments: readonly string[];
   /** Null picks a calculator host, or else any host with Spark. */
   readonly on: HostName | null;
@@ -30,7 +36,7 @@ export interface SubmitOptions extends FlowOptions {
   readonly cores: number | null;
   readonly driverMemory: string;
   readonly executorMemory: string;
-  /** Null uses the class name. A name set in the application's code takes precedence. */
+  /** Null uses the name of the class or script. A name set in the application's code takes precedence. */
   readonly name: string | null;
   /** Spark properties as `KEY=VALUE`. */
   readonly conf: readonly string[];
@@ -39,7 +45,9 @@ export interface SubmitOptions extends FlowOptions {
 
 export interface SubmitResult {
   readonly host: HostName;
+  /** For Python, the file name of the script. */
   readonly mainClass: string;
+  /** Of the jar or the script. */
   readonly jarSha256: string;
   /** Working directory on the host. */
   readonly directory: string;
@@ -58,24 +66,33 @@ export interface SubmitResult {
 }
 
 const CHECKPOINT_WARNING =
-  'This application is stateful, so its checkpoint must be on shared storage such as NFS or HDFS. With a checkpoint on local disks, the query fails as soon as a worker is lost';
+  'This application is stateful, so its checkpoint must be on storage that all Spark hosts share, such as spark.storage. With a checkpoint on a local disk, it fails as soon as an executor runs on another host than the driver';
+const PACKAGES_NOTE =
+  "spark.jars.packages makes the driver's host download the packages. With --packages, this machine does, and locks their checksums";
 const REQUEST_TIMEOUT_MS = 10_000;
-const PREPARE_TIMEOUT_MS = 60_000;
-const UPLOAD_TIMEOUT_MS = 60_000;
 
 export async function submit(options: SubmitOptions): Promise<Outcome<SubmitResult>> {
+  const program = programOf(options);
   const conf = parseSparkConf(options);
   const { cluster } = await loadInventory(options.inventory);
-  const { scala, sharesFiles } = sparkGenerationOf(cluster).submitted;
-  const program = await inspectApplicationJar(options.jar, options.mainClass, scala, options.signal);
-  if (program.isStateful && !sharesFiles) options.sink({ kind: 'note', text: CHECKPOINT_WARNING });
+  const job = await inspectJob(program, cluster, options.signal);
+  if (options.user !== null) requireUser(cluster, options.user);
+  const storage = storageSettings(cluster, options.env);
+  const hasSharedFiles = sparkGenerationOf(cluster).submitted.sharesFiles || cluster.sparkStorage !== undefined;
+  if (job.jar?.isStateful === true && !hasSharedFiles) options.sink({ kind: 'note', text: CHECKPOINT_WARNING });
+  if (conf.has('spark.jars.packages')) options.sink({ kind: 'note', text: PACKAGES_NOTE });
   requireHostsInInventory(cluster, [...options.limit, ...(options.on === null ? [] : [options.on])]);
   return withConnections(cluster, options, async (connections) => {
     const observation = await observeCluster(cluster, connections, null, options);
     const placed = chooseDriverHost(observation.resolved, observation.facts, options);
     const session = connections.live.session(placed.instance.host.name);
-    const cores = await checkSubmission(program, placed, observation, connections, options);
-    return runSubmission(session, { program, placed, observation, cores, conf }, options);
+    if (job.jar === null) await checkPython(program, session.host, observation, connections);
+    else requireJavaVersion(observation.resolved, placed, javaReleaseOf(job.jar.classVersion));
+    // A first download can take minutes, so the free cores are counted after it.
+    const bundles = await obtainJobBundles(job, cluster, session.host, options);
+    const cores = await checkResources(job, placed, observation, connections, options);
+    const login = options.user === null ? null : await createKafkaLogin(options.user, observation, connections.live, options);
+    return runSubmission(session, { job, bundles, storage, login, placed, observation, cores, conf }, options);
   });
 }
 
@@ -109,28 +126,42 @@ function describeConfArg(text: string, i: number): string {
   return key === undefined ? `--conf argument ${i + 1}` : `--conf ${key}=...`;
 }
 
-/** Runs the preflight checks and returns the number of cores to use. @throws AppError NOT_READY, USAGE, HOST_UNFIT */
-async function checkSubmission(
-  program: ApplicationJar,
+/** @throws AppError HOST_UNFIT */
+async function checkPython(
+  { python }: Program,
+  driver: HostName,
+  { resolved }: ClusterObservation,
+  { live }: HostConnections,
+): Promise<void> {
+  const workers = instancesOf(resolved, 'spark-worker').map(({ host }) => host.name);
+  const hosts = [...new Set([driver, ...workers.filter((host) => live.isReachable(host))])];
+  requirePython(python, await Promise.all(hosts.map(async (host) => [host, await probePython(live, host, python)] as const)));
+}
+
+/** Returns the number of cores to use. @throws AppError NOT_READY, USAGE, HOST_UNFIT */
+async function checkResources(
+  { jar }: Job,
   placed: PlacedInstance,
   { resolved, facts }: ClusterObservation,
   { live }: HostConnections,
   options: SubmitOptions,
 ): Promise<number> {
-  requireJavaVersion(resolved, placed, javaReleaseOf(program.classVersion));
   const { active, detail } = summarizeSparkMasters(await querySparkMasters(resolved, live, REQUEST_TIMEOUT_MS));
   if (active === null)
     throw new AppError('NOT_READY', `No Spark master is active: ${detail}.`, {
       todo: ['Run "fams-ops launch". If no master becomes active, check "fams-ops logs spark-master".'],
     });
-  const cores = chooseSparkCoreCount(active, { ...options, usesReceiver: program.usesReceiver });
+  const cores = chooseSparkCoreCount(active, { ...options, usesReceiver: jar?.usesReceiver ?? false });
   const host = facts.get(placed.instance.host.name);
   if (host !== undefined) requireDriverMemory(host, options.driverMemory);
   return cores;
 }
 
 interface Submission {
-  readonly program: ApplicationJar;
+  readonly job: Job;
+  readonly bundles: JobBundles;
+  readonly storage: JobSettings;
+  readonly login: KafkaLogin | null;
   readonly placed: PlacedInstance;
   readonly observation: ClusterObservation;
   readonly cores: number;
@@ -139,18 +170,24 @@ interface Submission {
 
 async function runSubmission(
   session: HostSession,
-  { program, placed, observation, cores, conf }: Submission,
+  { job, bundles, storage, login, placed, observation, cores, conf }: Submission,
   options: SubmitOptions,
 ): Promise<Outcome<SubmitResult>> {
-  const { signal, sink, onOutput, mainClass } = options;
+  const { signal, sink, onOutput } = options;
+  const { name, program } = job;
   const submitted = submittedAppsDir(placed.instance, observation.resolved);
   const id = randomUUID();
-  const places = { work: `${submitted}/home/${mainClass}`, run: `${submitted}/run/${id}` };
-  const jar = `${submitted}/jars/${program.sha256.slice(0, 32)}/${safeJarName(program.name)}`;
-  await uploadJar(session, program, [submitted, jar, program.sha256, mainClass, id], options);
-  const submission = { ...options, jar, cores, conf, runDir: places.run, name: options.name ?? mainClass };
+  const places = { work: `${submitted}/home/${name}`, run: `${submitted}/run/${id}` };
+  const { texts, ...settings } = mergeSettings([
+    storage,
+    ...(program.kind === 'python' ? [pythonSettings(job, bundles, places.run)] : []),
+    ...(login === null ? [] : [kafkaSettings(login, places.run)]),
+  ]);
+  const jobsJar = `${streamingJobsBundle(placed.instance, observation.resolved).dir}/${JOBS_JAR}`;
+  const uploaded = await uploadJob(session, { job, bundles, submitted, runId: id, jobsJar, texts }, options);
+  const submission = { ...options, ...uploaded, settings, cores, conf, runDir: places.run, name: options.name ?? name };
   const { argv, environment } = sparkDriverCommand(placed.instance, observation.resolved, submission);
-  sink({ kind: 'note', text: `Running ${mainClass} on ${session.host} with ${pluralize(cores, 'core')} in ${places.work}` });
+  sink({ kind: 'note', text: `Running ${name} on ${session.host} with ${pluralize(cores, 'core')} in ${places.work}` });
   const startedAt = performance.now();
   const { end, stdout, stderr } = await runSparkDriver(session, { ...places, args: argv, environment, onOutput, signal }).catch(
     explainLostConnection(session.host),
@@ -161,8 +198,8 @@ async function runSubmission(
   const failure = failureOf(end, record);
   const result: SubmitResult = {
     host: session.host,
-    mainClass,
-    jarSha256: program.sha256,
+    mainClass: name,
+    jarSha256: job.sha256,
     directory: places.work,
     cores,
     application: record.get('application') ?? null,
@@ -175,21 +212,6 @@ async function runSubmission(
   };
   return { cluster: observation.resolved.cluster.name, ok: failure === null, exitCode: failure === null ? 0 : 1, result };
 }
-
-/** Skips the upload if an identical jar is already on the host. */
-async function uploadJar(session: HostSession, program: ApplicationJar, places: readonly string[], options: SubmitOptions): Promise<void> {
-  const { signal, sink } = options;
-  const [, jar = ''] = places;
-  const script = `${loadRemoteScript('placing')}\n${loadRemoteScript('submit-prepare')}`;
-  const outcome = await session.run(script, places, { deadlineMs: PREPARE_TIMEOUT_MS, signal });
-  const { stdout } = requireScriptSuccess(session, outcome, `prepare the directories for ${program.name}`);
-  if (stdout.trim() === 'there') return;
-  sink({ kind: 'note', text: `Uploading ${program.name} to ${session.host}` });
-  await session.put(program.path, jar, { sha256: program.sha256, mode: 0o600, deadlineMs: UPLOAD_TIMEOUT_MS, signal });
-}
-
-/** Spark turns the file name into a URI, and recognizes a jar by its extension. */
-const safeJarName = (name: string): string => name.replaceAll(/[^A-Za-z0-9._-]/g, '_').replace(/(\.jar)?$/i, '.jar');
 
 /** Adds a hint to a lost-connection error: the Spark driver exits on its own once fams-ops is no longer attached. */
 const explainLostConnection =

@@ -35,7 +35,7 @@ export async function writeCertificate(
   ]);
 }
 
-async function loadCa({ resolved, live }: CaSource): Promise<IssuedCertificate> {
+export async function loadCa({ resolved, live }: CaSource): Promise<IssuedCertificate> {
   const { certificates = '', key: sha256 = null } = resolved.trust?.authority ?? {};
   const key = sha256 === null ? null : ((await findGeneratedCaKey(sha256)) ?? (await readSecretFromHosts(sha256, { ...resolved, live })));
   if (key === null)

@@ -104,7 +104,7 @@ bootstrap.servers=${brokers.join()}
 ${javaLogin(login)}
 ssl.truststore.type=PEM
 ssl.truststore.certificates=${escapePemForProperties(caCertificates)}
-${group === null ? '' : `group.id=${escapePropertyValue(group)}\n`}${needsReadCommitted === true ? READ_COMMITTED : ''}`,
+${group === null ? '' : `# Leave this out of the options of a Spark query, which needs no consumer group and warns of one.\ngroup.id=${escapePropertyValue(group)}\n`}${needsReadCommitted === true ? READ_COMMITTED : ''}`,
   },
   kcat: {
     fileName: (user) => `${user}.kcat`,

@@ -1,6 +1,13 @@
 // Spark properties that fams-ops manages in every Spark version, each with the reason that it cannot be overridden.
 import type { ConfigKeyTable } from '../../model/component.js';
 
+export const applicationOnlyKeys: NonNullable<ConfigKeyTable['dropped']> = [
+  {
+    regex: /^spark\.(eventLog|sql|streaming|jars|driver|executor(?!\.logs\.)|executorEnv|hadoop|pyspark)(\.|$)/,
+    why: 'it is a property of an application, and spark.config is only for the masters and workers. Set it in the config of an application, or with "fams-ops submit --conf"',
+  },
+];
+
 export const managedSparkKeys: ConfigKeyTable['owned'] = {
   'spark.deploy.recoveryMode': 'fams-ops sets it based on the number of masters',
   'spark.deploy.recoveryDirectory': 'fams-ops keeps it under its own directory',

@@ -61,6 +61,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/kraft-repairs': 80,
   'cluster/kraft-settings': 20,
   'cluster/kraft-submit': 210,
+  'cluster/kraft-submit-python': 330,
   'cluster/kraft-upgrade': 460,
   'cluster/log-cleaner': 20,
   'cluster/lost-host': 110,

@@ -1,3 +1,4 @@
+import { dirname } from 'node:path/posix';
 import type { Instance, ResolvedInstances } from '../../../model/component.js';
 import { sparkDriverJvmFlags, tmpDirFlag } from '../../../service-files/jvm.js';
 import { hostDirsOf } from '../../../service-files/paths.js';
@@ -14,11 +15,16 @@ import {
   streamingJobsBundle,
   UTF8_JVM_OPTIONS,
 } from '../../../streaming/index.js';
+import { PYTHON_WRAPPER, type JobSettings } from './settings.js';
 
 export interface SubmittedApp {
-  /** Path of the application jar on the driver's host. */
-  readonly jar: string;
-  readonly mainClass: string;
+  /** Path of the jar or the script on the driver's host. */
+  readonly main: string;
+  /** Null for Python. */
+  readonly mainClass: string | null;
+  /** Libraries for the driver and the executors. */
+  readonly jars: readonly string[];
+  readonly settings: Omit<JobSettings, 'texts'>;
   readonly arguments: readonly string[];
   readonly name: string;
   readonly cores: number;
@@ -45,10 +51,18 @@ export const RESERVED_SPARK_CONF: Readonly<Record<string, string>> = {
   'spark.executor.memory': 'use --executor-memory',
   'spark.local.dir': 'fams-ops keeps it under its own directory',
   'spark.logConf': 'it would print the Spark secret',
-  'spark.jars': "include the dependencies in the application's jar",
+  'spark.jars': "use --packages, or include the dependencies in the application's jar",
   'spark.master': 'fams-ops derives it from the host roles',
   'spark.ui.filters': 'fams-ops installs its own filter; use spark.ui.allow in the inventory to control web UI access',
   'spark.ui.killEnabled': 'kill links in the web UI are disabled; use Ctrl-C to stop the application',
+};
+
+/** The lists that --conf extends, each with its separator. */
+const LIST_PROPERTIES: Readonly<Record<string, string>> = {
+  'spark.archives': ',',
+  'spark.executorEnv.PYTHONPATH': ':',
+  'spark.files': ',',
+  'spark.plugins': ',',
 };
 
 export function sparkDriverCommand(
@@ -66,12 +80,20 @@ export function sparkDriverCommand(
     ['spark.io.compression.codec', 'lzf'],
     // Disable Spark's progress bars, which would be mixed into the application's output.
     ['spark.ui.showConsoleProgress', 'false'],
-    ...app.conf,
+    ...Object.entries(app.settings.properties),
   ]);
+  for (const [key, value] of app.conf) {
+    const separator = LIST_PROPERTIES[key];
+    conf.set(key, separator === undefined ? value : [conf.get(key), value].filter(Boolean).join(separator));
+  }
   const { javaOptions, consoleLog, submitted } = sparkGenerationOf(resolved.cluster);
   conf.set('spark.extraListeners', [...submitted.listeners, conf.get('spark.extraListeners')].filter(Boolean).join(','));
   const extraClassPath = conf.get('spark.driver.extraClassPath');
   const ports = [...sparkAppPortProperties(resolved.cluster), ['spark.ui.port', String(sparkDriverUiPort(instance, resolved))]];
+  // Executors need the jobs jar to access files on the driver's host.
+  const jars = [...(submitted.sharesFiles ? [jobs] : []), ...app.jars];
+  // JDBC finds a driver, and Hadoop a file system, only on the JVM's own class path.
+  const libraries = new Set(app.jars.map((jar) => `${dirname(jar)}/*`));
   const argv = [
     `${java.home}/bin/java`,
     ...sparkDriverJvmFlags(java, app.driverMemory),
@@ -87,19 +109,30 @@ export function sparkDriverCommand(
     ...splitJavaOptions(conf.get('spark.driver.extraJavaOptions') ?? ''),
     ...[
       '-cp',
-      [app.runDir, jobs, sparkJarsClasspath(instance, resolved), ...(extraClassPath === undefined ? [] : [extraClassPath])].join(':'),
+      [
+        app.runDir,
+        jobs,
+        sparkJarsClasspath(instance, resolved),
+        ...libraries,
+        ...(extraClassPath === undefined ? [] : [extraClassPath]),
+      ].join(':'),
     ],
     ...[LAUNCHER_CLASS, app.runDir, ...(submitted.sharesFiles ? [host.address] : [])],
-    ...['--master', masterUrl(resolved), '--class', app.mainClass, '--name', app.name],
+    ...['--master', masterUrl(resolved), ...(app.mainClass === null ? [] : ['--class', app.mainClass]), '--name', app.name],
     ...['--driver-memory', app.driverMemory, '--executor-memory', app.executorMemory],
     ...['--total-executor-cores', String(app.cores)],
-    // Executors need the jobs jar to access files on the driver's host.
-    ...(submitted.sharesFiles ? ['--jars', jobs] : []),
+    ...(jars.length > 0 ? ['--jars', jars.join(',')] : []),
     ...[...conf].flatMap(([key, value]) => ['--conf', `${key}=${value}`]),
-    app.jar,
+    ...(app.mainClass === null ? [`${app.runDir}/${PYTHON_WRAPPER}`] : []),
+    app.main,
     ...app.arguments,
   ];
-  return { argv, environment: { JAVA_HOME: java.home, ...sparkBaseEnvironment(instance, places, spark.dir) } };
+  // SubmittedProgram.java turns these variables into system properties.
+  const secrets = Object.entries(app.settings.secretProperties).map(
+    ([key, value], i) => [`FAMS_OPS_SECRET_PROPERTY_${i}`, `${key}=${value}`] as const,
+  );
+  const environment = { JAVA_HOME: java.home, ...sparkBaseEnvironment(instance, places, spark.dir), ...app.settings.environment };
+  return { argv, environment: { ...environment, ...Object.fromEntries(secrets) } };
 }
 
 /** Splits an option string as Spark does: at whitespace outside quotes. */

@@ -1,6 +1,6 @@
 // The system properties that Spark 1.3.1 masters and workers read. Applications have their own configuration.
 import type { ConfigKey, ConfigKeyTable } from '../../../model/component.js';
-import { managedSparkKeys } from '../managed-keys.js';
+import { applicationOnlyKeys, managedSparkKeys } from '../managed-keys.js';
 
 const count: ConfigKey = { type: 'int', min: 0 };
 const boolean: ConfigKey = { type: 'boolean' };
@@ -28,4 +28,5 @@ export const spark13ConfigKeys: ConfigKeyTable = {
   },
   owned: managedSparkKeys,
   patterns: [],
+  dropped: applicationOnlyKeys,
 };

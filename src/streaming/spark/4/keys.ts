@@ -1,6 +1,6 @@
 // The system properties that Spark 4 masters and workers read. Applications have their own configuration.
 import type { ConfigKey, ConfigKeyTable } from '../../../model/component.js';
-import { managedSparkKeys } from '../managed-keys.js';
+import { applicationOnlyKeys, managedSparkKeys } from '../managed-keys.js';
 
 const count: ConfigKey = { type: 'int', min: 0 };
 const positive: ConfigKey = { type: 'int', min: 1 };
@@ -21,6 +21,8 @@ export const spark4ConfigKeys: ConfigKeyTable = {
       type: 'enum',
       values: ['CORES_FREE_ASC', 'CORES_FREE_DESC', 'MEMORY_FREE_ASC', 'MEMORY_FREE_DESC', 'WORKER_ID'],
     },
+    'spark.executor.logs.rolling.maxRetainedFiles': positive,
+    'spark.executor.logs.rolling.maxSize': positive,
     'spark.network.timeout': text,
     'spark.rpc.message.maxSize': { type: 'int', min: 1, max: 2047 },
     'spark.worker.cleanup.appDataTtl': count,
@@ -38,5 +40,5 @@ export const spark4ConfigKeys: ConfigKeyTable = {
   },
   patterns: [],
   renamed: { 'spark.akka.frameSize': 'spark.rpc.message.maxSize', 'spark.deploy.spreadOut': 'spark.deploy.spreadOutApps' },
-  dropped: [{ regex: /^spark\.akka\./, why: 'Spark 4 does not use Akka' }],
+  dropped: [{ regex: /^spark\.akka\./, why: 'Spark 4 does not use Akka' }, ...applicationOnlyKeys],
 };

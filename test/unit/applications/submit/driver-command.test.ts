@@ -6,7 +6,9 @@ import type { ComponentName } from '../../../../src/model/cluster.js';
 import { JAVA_17, JAVA_8, resolvedFor } from '../../../support/fixtures/cluster.js';
 
 const APP: SubmittedApp = {
-  jar: '/home/fams/.fams-ops/fams/submitted/jars/5f/app.jar',
+  jars: [],
+  settings: { properties: {}, secretProperties: {}, environment: {} },
+  main: '/home/fams/.fams-ops/fams/submitted/jars/5f/app.jar',
   mainClass: 'a.Top',
   arguments: ['a b', '--class', "it's $(id)"],
   name: 'my name',
@@ -43,7 +45,7 @@ describe('the driver command', () => {
     const { argv } = command();
     expect(after(argv, '--master')).toEqual(['spark://10.0.0.1:7077,10.0.0.2:7077']);
     expect(after(argv, '--total-executor-cores')).toEqual(['3']);
-    expect(argv.slice(-4)).toEqual([APP.jar, 'a b', '--class', "it's $(id)"]);
+    expect(argv.slice(-4)).toEqual([APP.main, 'a b', '--class', "it's $(id)"]);
     expect(after(argv, '--conf')).toEqual([
       'spark.driver.host=10.0.0.1',
       'spark.io.compression.codec=lzf',
@@ -79,6 +81,28 @@ describe('the driver command', () => {
     expect(after(argv, '--conf')).toEqual(
       expect.arrayContaining(['spark.ui.port=0', 'spark.extraListeners=fams.streaming.ProgramListener,fams.streaming.LostCores,a.Mine']),
     );
+  });
+
+  it('runs a script through the wrapper, extends lists with --conf, and keeps secrets off the command line', () => {
+    const cluster = resolved();
+    const [instance] = instancesOf(cluster, 'calculator');
+    if (instance === undefined) throw new Error('no instance');
+    const { argv, environment } = sparkDriverCommand(instance, cluster, {
+      ...APP,
+      main: '/run/job.py',
+      mainClass: null,
+      arguments: [],
+      jars: ['/run/packages/a.jar', '/run/packages/b.jar'],
+      conf: new Map([['spark.plugins', 'a.Mine']]),
+      settings: { properties: { 'spark.plugins': 'a.Ours' }, secretProperties: { 'spark.secret': 'hunter=2' }, environment: {} },
+    });
+    expect(argv.slice(-2)).toEqual([`${APP.runDir}/driver.py`, '/run/job.py']);
+    expect(argv).not.toContain('--class');
+    expect(after(argv, '--conf')).toContain('spark.plugins=a.Ours,a.Mine');
+    expect(after(argv, '-cp')[0]).toMatch(/lib\/\*:\/run\/packages\/\*$/);
+    expect(after(argv, '--jars')[0]).toMatch(/fams-jobs.jar,\/run\/packages\/a.jar,\/run\/packages\/b.jar$/);
+    expect(argv.join(' ')).not.toContain('hunter');
+    expect(environment).toMatchObject({ FAMS_OPS_SECRET_PROPERTY_0: 'spark.secret=hunter=2' });
   });
 
   it.each([

@@ -39,6 +39,7 @@ public final class SubmittedProgram {
     System.setIn(new ByteArrayInputStream(new byte[0]));
     new HeartbeatMonitor(heartbeats, HEARTBEAT_TIMEOUT_MS, SubmittedProgram::terminate).start();
     DriverHooks.watchLog(record);
+    setSecretProperties();
     try {
       String[] submitArguments = DriverHooks.prepare(runDirectory, Arrays.copyOfRange(arguments, 1, arguments.length));
       FreePorts.choose();
@@ -51,6 +52,20 @@ public final class SubmittedProgram {
       // The application's non-daemon threads would keep the JVM alive.
       exit(EXIT_FAILED);
     }
+  }
+
+  /** Any user of the host can read a command line. Each variable is KEY=VALUE; see src/applications/flows/submit/driver-command.ts. */
+  private static void setSecretProperties() {
+    System.getenv().forEach((name, text) -> {
+      if (name.startsWith("FAMS_OPS_SECRET_PROPERTY_")) System.setProperty(text.split("=", 2)[0], text.split("=", 2)[1]);
+    });
+  }
+
+  /** For a thread that Spark's shutdown hook waits for. Does nothing unless the application was submitted. */
+  public static void rejectSoon(String reason) {
+    if (record == null) return;
+    record.put("refused", reason);
+    new Thread(() -> exit(EXIT_FAILED), "reject").start();
   }
 
   /** Rejects an application with a master of its own, such as local[2]: it would report success without having used the cluster. */
@@ -89,7 +104,8 @@ public final class SubmittedProgram {
         Thread.sleep(NO_EXECUTOR_WARNING_MS);
         if (hasExecutor()) return;
         CONSOLE.println("fams-ops: the application registered " + TimeUnit.MILLISECONDS.toSeconds(waitedMs)
-            + " s ago and has no executor yet: other applications hold the cores, or no worker has enough free memory");
+            + " s ago and has no executor yet: a busy worker may still be starting it. If this continues, run \"fams-ops status\" to"
+            + " see whether other applications have taken the cores or the memory");
       }
     } catch (InterruptedException e) {
       // This thread is never interrupted.

@@ -1,5 +1,7 @@
 package fams.security;
 
+import fams.daemon.Daemons;
+import fams.daemon.WorkDirectory;
 import java.lang.instrument.Instrumentation;
 
 /** The Java agent of every Spark 1.3.1 process. */
@@ -13,5 +15,6 @@ public final class Agent {
     jvm.addTransformer(CurrentSubject.transformer());
     FileServerLogin.allowMd5();
     FileServerLogin.transformers().forEach(jvm::addTransformer);
+    if (Daemons.isWorker()) WorkDirectory.startCleanup();
   }
 }

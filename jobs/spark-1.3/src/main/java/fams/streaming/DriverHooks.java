@@ -1,5 +1,6 @@
 package fams.streaming;
 
+import fams.storage.GuardedLocalFileSystem;
 import java.io.OutputStream;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -32,11 +33,18 @@ final class DriverHooks {
    * @return the arguments of SparkSubmit
    */
   static String[] prepare(Path runDirectory, String[] arguments) throws Exception {
-    serveFiles(runDirectory, arguments[0]);
+    serveFiles(runDirectory, arguments[0], homeOf(arguments));
     // Otherwise executors inherit the worker's locale, which may be ASCII only.
     String locale = System.getenv("LC_ALL");
     if (locale != null) System.setProperty("spark.executorEnv.LC_ALL", locale);
     return Arrays.copyOfRange(arguments, 1, arguments.length);
+  }
+
+  /** Where relative paths resolve: in `spark.storage`, or else in the working directory. */
+  private static String homeOf(String[] arguments) {
+    String prefix = "spark.hadoop." + GuardedLocalFileSystem.STORAGE_KEY + "=file:";
+    return Arrays.stream(arguments).filter(argument -> argument.startsWith(prefix)).map(argument -> argument.substring(prefix.length()))
+        .findFirst().orElse(Paths.get("").toAbsolutePath().toString());
   }
 
   /** Does nothing: {@link #watchLog} records the UI's URL. */
@@ -46,13 +54,13 @@ final class DriverHooks {
    * Makes paths without a scheme refer to this host's files, also on executors. A default resource applies to every Hadoop Configuration
    * created later, including the one that restores a streaming checkpoint.
    */
-  private static void serveFiles(Path runDirectory, String address) throws Exception {
+  private static void serveFiles(Path runDirectory, String address, String home) throws Exception {
     byte[] secret = new byte[32];
     new SecureRandom().nextBytes(secret);
     String token = new BigInteger(1, secret).toString(16);
     DriverFileServer server = new DriverFileServer(InetAddress.getByName(address), token);
     Configuration conf = new Configuration(false);
-    DriverFileSystem.configure(conf, address, server.port(), token, Paths.get("").toAbsolutePath().toString());
+    DriverFileSystem.configure(conf, address, server.port(), token, home);
     try (OutputStream out = Files.newOutputStream(runDirectory.resolve(HADOOP_RESOURCE))) {
       conf.writeXml(out);
     }

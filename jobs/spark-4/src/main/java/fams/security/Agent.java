@@ -1,5 +1,8 @@
 package fams.security;
 
+import fams.daemon.ConnectionTransformer;
+import fams.daemon.Daemons;
+import fams.daemon.WorkDirectory;
 import java.lang.instrument.Instrumentation;
 
 /** The Java agent of every Spark 4 process. Adds RPC encryption to {@link Authentication}, and disables the REST submission server. */
@@ -16,6 +19,16 @@ public final class Agent {
     System.setProperty("spark.network.crypto.authEngineVersion", authEngineVersion(System.getProperty("spark.authenticate.secret")));
     // The REST server would let anyone who can reach the master run applications on the workers.
     System.setProperty("spark.master.rest.enabled", "false");
+    if (Daemons.isMaster()) jvm.addTransformer(new ConnectionTransformer());
+    if (Daemons.isWorker()) boundWorkDirectory();
+  }
+
+  /** The worker writes the executors' logs, and ignores an application's settings for them. */
+  private static void boundWorkDirectory() {
+    System.getProperties().putIfAbsent("spark.executor.logs.rolling.strategy", "size");
+    System.getProperties().putIfAbsent("spark.executor.logs.rolling.maxSize", String.valueOf(WorkDirectory.EXECUTOR_LOG_BYTES));
+    System.getProperties().putIfAbsent("spark.executor.logs.rolling.maxRetainedFiles", "2");
+    WorkDirectory.startCleanup();
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.apache.spark.util.logging;
 
+import fams.daemon.WorkDirectory;
 import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -9,7 +10,7 @@ import org.apache.log4j.Logger;
 /**
  * Copies an executor's output to a file on the worker. Shadows the Spark 1.3.1 class of the same name, which stops reading after the first
  * write error (a full disk, for example), so that the executor hangs once the pipe is full. This version keeps reading, and resumes writing
- * when it can.
+ * when it can. It also rolls the file, and keeps one predecessor.
  */
 public class FileAppender {
   private static final Logger LOG = Logger.getLogger(FileAppender.class);
@@ -44,6 +45,10 @@ public class FileAppender {
 
   private void write(byte[] bytes, int length) {
     try {
+      if (out != null && file.length() >= WorkDirectory.EXECUTOR_LOG_BYTES && file.renameTo(new File(file + ".1"))) {
+        close();
+        out = null;
+      }
       if (out == null) out = new FileOutputStream(file, true);
       out.write(bytes, 0, length);
       discarding = false;

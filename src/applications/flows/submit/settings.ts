@@ -1,0 +1,105 @@
+// Pure: the Spark properties, variables and files that give a submitted job its software, storage and Kafka login.
+import { AppError } from '../../../errors/app-error.js';
+import type { Cluster } from '../../../model/cluster.js';
+import { formatPropertyLines } from '../../../service-files/formats/properties.js';
+import { readTemplate } from '../../../service-files/formats/templates.js';
+import { bucketOf, storagePropertiesOf } from '../../model/storage-properties.js';
+import { s3SettingsOf } from '../../plan/launcher-files.js';
+import type { Job } from './job.js';
+import type { KafkaLogin } from './kafka-login.js';
+
+type Values = Readonly<Record<string, string>>;
+
+export interface JobSettings {
+  /** Defaults, which --conf overrides or, for a list, extends. */
+  readonly properties: Values;
+  /** Spark properties that must be on no command line. Spark's UI hides them by their names. */
+  readonly secretProperties: Values;
+  /** Of the driver. */
+  readonly environment: Values;
+  /** By name, for the run directory. */
+  readonly texts: Values;
+}
+
+const NONE: JobSettings = { properties: {}, secretProperties: {}, environment: {}, texts: {} };
+
+/** Runs the script, and ends it when the JVM ends. */
+export const PYTHON_WRAPPER = 'driver.py';
+
+export function mergeSettings(all: readonly JobSettings[]): JobSettings {
+  const merged = (key: keyof JobSettings): Values => Object.fromEntries(all.flatMap((one) => Object.entries(one[key])));
+  return {
+    properties: merged('properties'),
+    secretProperties: merged('secretProperties'),
+    environment: merged('environment'),
+    texts: merged('texts'),
+  };
+}
+
+const prefixed = (prefix: string, values: Values): Values =>
+  Object.fromEntries(Object.entries(values).map(([key, value]) => [`${prefix}${key}`, value]));
+
+/** @throws AppError USAGE if the credentials for S3 are not set */
+export function storageSettings(cluster: Cluster, env: NodeJS.ProcessEnv): JobSettings {
+  const { sparkStorage: storage } = cluster;
+  const properties = storagePropertiesOf(cluster);
+  if (storage?.kind !== 's3') return { ...NONE, properties };
+  const valueOf = (variable: string): string => {
+    const value = env[variable] ?? '';
+    if (value !== '') return value;
+    throw new AppError('USAGE', `spark.storage needs ${variable}, which is not set here.`, {
+      where: { file: cluster.file },
+      todo: [`Export ${variable}, then run the same command again.`],
+    });
+  };
+  // Only for this bucket, so that the job can use others with other credentials.
+  const prefix = `spark.hadoop.fs.s3a.bucket.${bucketOf(storage.url)}.`;
+  const noMetadataService = { AWS_EC2_METADATA_DISABLED: 'true' };
+  return {
+    ...NONE,
+    properties: { ...properties, ...prefixed(prefix, s3SettingsOf(storage)), ...prefixed('spark.executorEnv.', noMetadataService) },
+    secretProperties: prefixed(prefix, { 'access.key': valueOf(storage.accessKeyEnv), 'secret.key': valueOf(storage.secretKeyEnv) }),
+    environment: noMetadataService,
+  };
+}
+
+export const kafkaSettings = ({ properties, secrets }: KafkaLogin, runDir: string): JobSettings => ({
+  properties: {},
+  secretProperties: prefixed('spark.executorEnv.', secrets),
+  environment: { ...secrets, FAMS_OPS_KAFKA_OPTIONS: `${runDir}/kafka.json`, FAMS_OPS_KAFKA_PROPERTIES: `${runDir}/kafka.properties` },
+  texts: {
+    'kafka.json': `${JSON.stringify(prefixed('kafka.', properties), null, 2)}\n`,
+    'kafka.properties': `${formatPropertyLines(Object.entries(properties))}\n`,
+  },
+});
+
+/** @param bundles by part, the top-level directory of its archive */
+export function pythonSettings(
+  { program, dataFiles }: Pick<Job, 'program' | 'dataFiles'>,
+  bundles: ReadonlyMap<string, { readonly directory: string }>,
+  runDir: string,
+): JobSettings {
+  const parts = ['code', 'wheels', 'pyspark'].flatMap((part) => {
+    const directory = bundles.get(part)?.directory;
+    if (directory === undefined) return [];
+    return [{ part, paths: part === 'pyspark' ? [`${directory}/pyspark.zip`, `${directory}/py4j.zip`] : [directory] }];
+  });
+  const uriOf = (path: string): string => `file://${`${runDir}/${path}`.split('/').map(encodeURIComponent).join('/')}`;
+  // Spark unpacks each archive in an executor's directory. The Python workers of a SQL session run one directory further down.
+  const onExecutors = parts.flatMap(({ part, paths }) => paths.flatMap((path) => [`fams-${part}/${path}`, `../fams-${part}/${path}`]));
+  const files = dataFiles.map((name) => uriOf(`${bundles.get('code')?.directory ?? ''}/${name}`));
+  return {
+    ...NONE,
+    properties: {
+      'spark.pyspark.python': program.python,
+      'spark.archives': parts.map(({ part }) => `${uriOf(`${part}.tgz`)}#fams-${part}`).join(','),
+      'spark.executorEnv.PYTHONPATH': onExecutors.join(':'),
+      ...(files.length > 0 && { 'spark.files': files.join(',') }),
+    },
+    environment: {
+      PYTHONPATH: parts.flatMap(({ paths }) => paths.map((path) => `${runDir}/${path}`)).join(':'),
+      FAMS_OPS_TRACEBACK: `${runDir}/traceback`,
+    },
+    texts: { [PYTHON_WRAPPER]: readTemplate('applications/driver.py') },
+  };
+}
