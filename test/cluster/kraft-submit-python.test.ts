@@ -1,10 +1,16 @@
 // Submits PySpark scripts to two workers: their software, their Kafka login, where their output goes, and the loss of the driver's host.
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
+import { programOf } from '../../src/applications/flows/submit/job.js';
+import { programSoftware } from '../../src/applications/live/software/sources.js';
+import { loadInventory } from '../../src/inventory/load.js';
 import { describeCluster, type ClusterOptions } from '../support/bed/cluster-fixture.js';
 import { hostsWith, type TestInventory } from '../support/bed/inventory.js';
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { cacheSoftware } from '../support/clients/kafka-jars.js';
+import { isMinioAvailable, S3, startMinio } from '../support/clients/minio.js';
 import { waitUntil } from '../support/runner/wait-until.js';
 
 const TIMEOUT_MS = 300_000;
@@ -49,8 +55,28 @@ print("KEY IN UI", b"PRIVATE KEY" in page)
 query = spark.readStream.format("rate-micro-batch").option("rowsPerBatch", 100).load().groupBy("value").count().writeStream
 query.outputMode("update").format("noop").option("checkpointLocation", "checkpoint").start().awaitTermination(60)
 `,
+  'lake.py': `${START}
+import tiny
+print("WHEEL", rows.rdd.map(lambda _: __import__("tiny").ONE).sum())
+rows.write.format("avro").save("report")
+rows.write.saveAsTable("numbers")
+rows.rdd.saveAsTextFile("text")
+print("ROWS", spark.read.format("avro").load("s3a://lake/jobs/report").count(), spark.table("numbers").count(), spark.sparkContext.textFile("text").count())
+query = spark.readStream.format("avro").schema("id long").load("report").groupBy().count().writeStream.outputMode("complete")
+query.format("noop").option("checkpointLocation", "checkpoint").trigger(availableNow=True).start().awaitTermination()
+print("SECRET IN ARGUMENTS", "${S3.secretKey}" in open(f"/proc/{os.getppid()}/cmdline").read())
+`,
+  'requirements.txt': './tiny-1-py3-none-any.whl\n',
   'idle.py': `${START}print("READY")\ntime.sleep(600)\n`,
 };
+
+const WRITE_WHEEL = `import zipfile
+with zipfile.ZipFile("tiny-1-py3-none-any.whl", "w") as wheel:
+  wheel.writestr("tiny.py", "ONE = 1")
+  wheel.writestr("tiny-1.dist-info/METADATA", "Metadata-Version: 2.1\\nName: tiny\\nVersion: 1\\n")
+  wheel.writestr("tiny-1.dist-info/WHEEL", "Wheel-Version: 1.0\\nRoot-Is-Purelib: true\\nTag: py3-none-any\\n")
+  wheel.writestr("tiny-1.dist-info/RECORD", "")
+`;
 
 const inventory: TestInventory = {
   access: 'closed',
@@ -64,12 +90,24 @@ const options: ClusterOptions = { hosts: 2, rootfs: 'python', env: { SHARED: '1'
 
 describeCluster('PySpark scripts on two workers', options, ({ bed, fams }) => {
   const cwd = join(bed.dir, 'scripts');
-  const submit = (...args: readonly string[]) => bed.operator(fams.textArgv('submit', ...args, ...QUICK), { cwd, timeoutMs: TIMEOUT_MS });
+  const submit = (...args: readonly string[]) =>
+    bed.operator(fams.textArgv('submit', ...args, ...QUICK), {
+      cwd,
+      env: { S3_ID: S3.accessKey, S3_KEY: S3.secretKey },
+      timeoutMs: TIMEOUT_MS,
+    });
+  /** No repository is reachable from inside the test bed. */
+  const cacheSoftwareOf = async (name: string, packages: readonly string[]): Promise<void> => {
+    const program = programOf({ file: join(cwd, `${name}.py`), mainClass: null, requirements: null, packages, files: [], python: null });
+    const { cluster } = await loadInventory(fams.inventory);
+    await cacheSoftware(programSoftware(`submit-${name}`, program, cluster, bed.address(1)));
+  };
 
-  beforeAll(() => {
+  beforeAll(async () => {
     mkdirSync(cwd);
     for (const [name, text] of Object.entries(SCRIPTS)) writeFileSync(join(cwd, name), text);
-  });
+    await cacheSoftwareOf('idle', []);
+  }, 3 * TIMEOUT_MS);
 
   it.each(['parquet.py', 'state.py'])("fails before %s leaves files on another host's disk", async (script) => {
     const { code, stdout, stderr } = await submit(script);
@@ -87,6 +125,22 @@ describeCluster('PySpark scripts on two workers', options, ({ bed, fams }) => {
     expect(code).toBe(0);
     const places = ['submitted', 'spark'].map((name) => `/home/fams/.fams-ops/fams/${name}`);
     for (const host of [1, 2]) expect((await bed.exec(host, ['grep', '-rlsI', 'BEGIN PRIVATE KEY', ...places])).stdout).toBe('');
+  });
+
+  it.skipIf(!isMinioAvailable())('runs a script with a wheel and a Maven package, and writes to S3', async () => {
+    const objects = await startMinio(bed);
+    mkdirSync(join(objects, 'lake'));
+    execFileSync('python3', ['-c', WRITE_WHEEL], { cwd });
+    const spark = { workerCores: 1, storage: { url: 's3a://lake/jobs', endpoint: S3.url, accessKeyEnv: 'S3_ID', secretKeyEnv: 'S3_KEY' } };
+    await fams.writeInventory({ spark });
+    const avro = 'org.apache.spark:spark-avro_2.13:4.3.0';
+    await cacheSoftwareOf('lake', [avro]);
+    const { code, stdout, stderr } = await submit('lake.py', '--requirements', 'requirements.txt', '--packages', avro);
+    await fams.writeInventory();
+    for (const line of ['WHEEL 800', 'ROWS 800 800 800', 'SECRET IN ARGUMENTS False'])
+      expect(stdout, stdout.slice(-3000) + stderr.slice(-3000)).toContain(line);
+    expect(code).toBe(0);
+    expect(readdirSync(join(objects, 'lake/jobs')).toSorted()).toEqual(['checkpoint', 'report', 'text', 'warehouse']);
   });
 
   it("frees the cores within two minutes after the driver's host has lost power", async () => {

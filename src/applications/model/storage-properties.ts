@@ -17,7 +17,10 @@ export function storagePropertiesOf(cluster: Cluster): Readonly<Record<string, s
       'spark.plugins': 'fams.storage.StoragePlugin',
     }),
     ...(storage && { 'spark.hadoop.fams.storage.url': storage.url, 'spark.sql.warehouse.dir': `${storage.url}/warehouse` }),
-    ...(storage?.kind === 's3' && { 'spark.hadoop.fs.defaultFS': `s3a://${bucketOf(storage.url)}` }),
+    ...(storage?.kind === 's3' && {
+      'spark.hadoop.fs.defaultFS': `s3a://${bucketOf(storage.url)}`,
+      'spark.hadoop.fs.AbstractFileSystem.s3a.impl': 'fams.storage.StorageFs',
+    }),
   };
 }
 

@@ -9,6 +9,7 @@ import { sparkJobsSource } from '../../../src/bundle/jobs-jar.js';
 import { readBundleLockFile } from '../../../src/bundle/lock.js';
 import { fetchJars } from '../../../src/bundle/maven/maven.js';
 import { obtainBundle } from '../../../src/bundle/obtain.js';
+import type { SoftwareSource } from '../../../src/bundle/obtain.js';
 import { JMX_EXPORTER_RELEASE, jmxExporterProduct } from '../../../src/bundle/products/jmx-exporter.js';
 import { kafkaProduct } from '../../../src/bundle/products/kafka.js';
 import { sparkProduct } from '../../../src/bundle/products/spark.js';
@@ -27,6 +28,10 @@ export async function fillCache(generation = DEFAULT_GENERATION): Promise<void> 
   await softwareJars(generation.kafka);
   await obtainBundle(sparkProduct, { version: generation.spark, bundle: 'auto', sha256: null }, options());
   await sparkJobsSource(generation.jobs).obtain(options());
+}
+
+export async function cacheSoftware(sources: readonly SoftwareSource[]): Promise<void> {
+  for (const source of sources) await source.obtain(options());
 }
 
 export async function cacheJmxExporter(): Promise<void> {

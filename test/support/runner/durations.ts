@@ -113,6 +113,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/zookeeper-groups': 20,
   'cluster/zookeeper-live': 40,
   'cluster/zookeeper-protocol': 40,
+  'cluster/zookeeper-submit-storage': 200,
   'cluster/zookeeper-submit': 400,
 };
 

@@ -79,7 +79,7 @@ export function chooseSparkCoreCount(master: SparkMasterStatus, { cores, executo
     [
       ...(usesReceiver ? ["The application's receiver occupies one core."] : needed > 1 ? ['Request fewer cores with --cores.'] : []),
       'To free resources, run "fams-ops launch --stop calculator", or lower streaming.calculator.cores.',
-      'A submitted application ends with Ctrl-C in its "fams-ops submit", and one of the inventory with "fams-ops stop app-NAME". After the loss of a driver\'s host, Spark 4 frees its cores within two minutes.',
+      'A submitted application ends with Ctrl-C in its "fams-ops submit", and one of the inventory with "fams-ops stop app-NAME". After the loss of a driver\'s host, Spark frees its cores within two minutes.',
     ],
   );
 }

@@ -1,6 +1,7 @@
 package fams.security;
 
 import fams.daemon.Daemons;
+import fams.daemon.DeadPeers;
 import fams.daemon.WorkDirectory;
 import java.lang.instrument.Instrumentation;
 
@@ -16,5 +17,10 @@ public final class Agent {
     FileServerLogin.allowMd5();
     FileServerLogin.transformers().forEach(jvm::addTransformer);
     if (Daemons.isWorker()) WorkDirectory.startCleanup();
+    if (Daemons.isMaster()) {
+      String acceptor = "org/jboss/netty/channel/socket/nio/NioServerBoss";
+      jvm.addTransformer(new CallTransformer(acceptor, "java/nio/channels/ServerSocketChannel", "accept", DeadPeers.class));
+      DeadPeers.startWatching();
+    }
   }
 }
