@@ -658,6 +658,7 @@ export const RESULTS = {
       "`stdout` and `stderr` have the last 64 KiB of the driver's output, and `truncated` is true if there was more. With `--json`, the driver's stdout appears only here.",
       "`failure` says why the application failed; the command then exits with 1. `exitCode` is the driver's, or null if a signal terminated it.",
       '`application` is null if no master accepted the application.',
+      'For a Python script, `mainClass` is its file name and `jarSha256` its checksum.',
     ],
   },
   topics: {

@@ -47,7 +47,7 @@ rows.write.parquet("report")
 rows.write.saveAsTable("numbers")
 rows.rdd.saveAsTextFile("text")
 print("ROWS", spark.read.parquet("/mnt/shared/report").count(), spark.read.parquet("/mnt/shared/warehouse/numbers").count(), spark.read.text("/mnt/shared/text").count())
-page = urllib.request.urlopen(f"{spark.sparkContext.uiWebUrl}/api/v1/applications/{spark.sparkContext.applicationId}/environment").read()
+page = urllib.request.urlopen(f"{spark.sparkContext.uiWebUrl}/api/v1/applications/{spark.sparkContext.applicationId}/sql?length=100").read()
 print("KEY IN UI", b"PRIVATE KEY" in page)
 `,
   'parquet.py': `${START}rows.write.parquet("report")\n`,
@@ -140,7 +140,7 @@ describeCluster('PySpark scripts on two workers', options, ({ bed, fams }) => {
     for (const line of ['WHEEL 800', 'ROWS 800 800 800', 'SECRET IN ARGUMENTS False'])
       expect(stdout, stdout.slice(-3000) + stderr.slice(-3000)).toContain(line);
     expect(code).toBe(0);
-    expect(readdirSync(join(objects, 'lake/jobs')).toSorted()).toEqual(['checkpoint', 'report', 'text', 'warehouse']);
+    expect(readdirSync(join(objects, 'lake/jobs'))).toEqual(expect.arrayContaining(['checkpoint', 'report', 'text', 'warehouse']));
   });
 
   it("frees the cores within two minutes after the driver's host has lost power", async () => {

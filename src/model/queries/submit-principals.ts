@@ -11,8 +11,9 @@ const PREFIX = 'submit.';
 export const submitCertificateNameOf = (user: string): string =>
   `${PREFIX}${user.replaceAll(/[^\w-]/g, '_').slice(0, 40)}.${sha256(user).slice(0, 12)}`;
 
-export function submitPrincipalOf({ credential: _credential, ...user }: KafkaUser): KafkaUser {
-  return { ...user, name: `${SUBJECT_PREFIX}${submitCertificateNameOf(user.name)}` };
+export function submitPrincipalOf(user: KafkaUser): KafkaUser {
+  // With this kind of credential, the name is the principal.
+  return { ...user, credential: { kind: 'generated-password' }, name: `${SUBJECT_PREFIX}${submitCertificateNameOf(user.name)}` };
 }
 
 /** Those that exist in the cluster, as they should be: without any access if their user has left the inventory. */

@@ -65,17 +65,9 @@ const LIST_PROPERTIES: Readonly<Record<string, string>> = {
   'spark.plugins': ',',
 };
 
-export function sparkDriverCommand(
-  instance: Instance,
-  resolved: ResolvedInstances,
-  app: SubmittedApp,
-): { readonly argv: readonly string[]; readonly environment: Readonly<Record<string, string>> } {
-  const { host, java } = instance;
-  const places = hostDirsOf(resolved.cluster, host);
-  const spark = sparkBundle(instance, resolved);
-  const jobs = `${streamingJobsBundle(instance, resolved).dir}/${JOBS_JAR}`;
+function sparkConfOf(app: SubmittedApp, address: string): Map<string, string> {
   const conf = new Map([
-    ['spark.driver.host', host.address],
+    ['spark.driver.host', address],
     // The default codec, snappy, has no native library for ARM64 or Alpine.
     ['spark.io.compression.codec', 'lzf'],
     // Disable Spark's progress bars, which would be mixed into the application's output.
@@ -86,6 +78,19 @@ export function sparkDriverCommand(
     const separator = LIST_PROPERTIES[key];
     conf.set(key, separator === undefined ? value : [conf.get(key), value].filter(Boolean).join(separator));
   }
+  return conf;
+}
+
+export function sparkDriverCommand(
+  instance: Instance,
+  resolved: ResolvedInstances,
+  app: SubmittedApp,
+): { readonly argv: readonly string[]; readonly environment: Readonly<Record<string, string>> } {
+  const { host, java } = instance;
+  const places = hostDirsOf(resolved.cluster, host);
+  const spark = sparkBundle(instance, resolved);
+  const jobs = `${streamingJobsBundle(instance, resolved).dir}/${JOBS_JAR}`;
+  const conf = sparkConfOf(app, host.address);
   const { javaOptions, consoleLog, submitted } = sparkGenerationOf(resolved.cluster);
   conf.set('spark.extraListeners', [...submitted.listeners, conf.get('spark.extraListeners')].filter(Boolean).join(','));
   const extraClassPath = conf.get('spark.driver.extraClassPath');

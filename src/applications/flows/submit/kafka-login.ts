@@ -24,6 +24,8 @@ const VALIDITY_MS = 365 * DAY_MS;
 const PROPAGATION_TIMEOUT_MS = 30_000;
 /** Spark's UI and event log hide a property whose name has `secret`. */
 const KEY_VARIABLE = 'FAMS_OPS_KAFKA_SECRET_KEY';
+/** Also a variable, because a DStream checkpoint restores the properties of an earlier run, and the two must match. */
+const CHAIN_VARIABLE = 'FAMS_OPS_KAFKA_CERTIFICATE';
 
 export interface KafkaLogin {
   /** Java client properties. They refer to the secrets by name. */
@@ -80,11 +82,12 @@ export async function createKafkaLogin(
     'config.providers.env.class': 'org.apache.kafka.common.config.provider.EnvVarConfigProvider',
     'ssl.keystore.type': 'PEM',
     'ssl.keystore.key': `\${env:${KEY_VARIABLE}}`,
-    'ssl.keystore.certificate.chain': [certificate, ...certificatesIn(ca.certificate).slice(1)].join(''),
+    'ssl.keystore.certificate.chain': `\${env:${CHAIN_VARIABLE}}`,
     'ssl.truststore.type': 'PEM',
     'ssl.truststore.certificates': resolved.trust.authorities,
   };
-  return { properties, secrets: { [KEY_VARIABLE]: key } };
+  const chain = [certificate, ...certificatesIn(ca.certificate).slice(1)].join('');
+  return { properties, secrets: { [KEY_VARIABLE]: key, [CHAIN_VARIABLE]: chain } };
 }
 
 const notProvisionedError = (name: string): AppError =>
