@@ -67,6 +67,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/kraft-repairs': 80,
   'cluster/kraft-settings': 20,
   'cluster/kraft-submit': 210,
+  'cluster/kraft-submit-python': 330,
   'cluster/kraft-upgrade': 460,
   'cluster/log-cleaner': 20,
   'cluster/lost-host': 110,
@@ -118,6 +119,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/zookeeper-groups': 20,
   'cluster/zookeeper-live': 40,
   'cluster/zookeeper-protocol': 40,
+  'cluster/zookeeper-submit-storage': 200,
   'cluster/zookeeper-submit': 400,
 };
 

@@ -1,5 +1,8 @@
 package fams.security;
 
+import fams.daemon.Daemons;
+import fams.daemon.DeadPeers;
+import fams.daemon.WorkDirectory;
 import java.lang.instrument.Instrumentation;
 
 /** The Java agent of every Spark 1.3.1 process. */
@@ -13,5 +16,11 @@ public final class Agent {
     jvm.addTransformer(CurrentSubject.transformer());
     FileServerLogin.allowMd5();
     FileServerLogin.transformers().forEach(jvm::addTransformer);
+    if (Daemons.isWorker()) WorkDirectory.startCleanup();
+    if (Daemons.isMaster()) {
+      String acceptor = "org/jboss/netty/channel/socket/nio/NioServerBoss";
+      jvm.addTransformer(new CallTransformer(acceptor, "java/nio/channels/ServerSocketChannel", "accept", DeadPeers.class));
+      DeadPeers.startWatching();
+    }
   }
 }
