@@ -11,6 +11,7 @@ import { sha256 } from '../../util/sha256.js';
 import { mainFileNameOf } from '../model/bundles.js';
 import { applicationPathsOf, assignmentsZnodeOf, checkpointOf } from '../model/paths.js';
 import { secretVariablesOf, sharedStorageOf, usesSpark, type Application, type SparkStorage } from '../model/settings.js';
+import { storagePropertiesOf } from '../model/storage-properties.js';
 import { zookeeperServersOf, type KafkaAccess } from './kafka-access.js';
 import type { InstalledProgram } from './software.js';
 
@@ -92,7 +93,8 @@ function sparkDefaultsOf({ application, instance, resolved }: ApplicationOnHost,
   return {
     ...common,
     'spark.driver.host': instance.host.address,
-    'spark.sql.warehouse.dir': `${storage.url}/warehouse`,
+    ...storagePropertiesOf(cluster),
+    ...(storage.kind === 's3' && { 'spark.executorEnv.AWS_EC2_METADATA_DISABLED': 'true' }),
     'spark.executor.logs.rolling.strategy': 'size',
     [`spark.executor.logs.rolling.${sparkGenerationOf(cluster).hasStructuredStreaming ? 'maxSize' : 'size.maxBytes'}`]:
       String(EXECUTOR_LOG_BYTES),

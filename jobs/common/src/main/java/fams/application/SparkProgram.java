@@ -18,12 +18,16 @@ import org.apache.spark.deploy.SparkSubmit;
 
 /** Runs a Spark application. Its properties are on no command line, because they may hold secrets. */
 final class SparkProgram {
+  private static final String PLUGINS = "spark.plugins";
+
   private SparkProgram() {}
 
   static void run(LaunchSettings settings) throws IOException {
     Map<String, String> conf = settings.section("cluster.conf.");
     conf.putAll(Generation.storageProperties(settings));
-    conf.putAll(settings.section("conf."));
+    Map<String, String> declared = settings.section("conf.");
+    if (declared.containsKey(PLUGINS)) prepend(conf, PLUGINS, declared.remove(PLUGINS));
+    conf.putAll(declared);
     prepend(conf, "spark.extraListeners", JobWatch.class.getName());
     Generation.addProperties(conf);
     boolean isPython = settings.get("kind").equals("python");
