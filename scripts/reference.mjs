@@ -76,7 +76,7 @@ function inventoryPage(schema, generations) {
     ...listSection('topics', topics),
     ...listSection('users', users),
     'In each list, a trailing `*` matches a prefix. See [acls.md](acls.md).',
-    ...listSection('applications', applications),
+    ...listSection('applications', applications).map((text) => text.replace(/Config properties\. See \S+/, 'Spark properties.')),
     'See [applications.md](applications.md).',
     ...sections.flatMap((name) => componentSection(name, rest[name], generations)),
     '## streaming',

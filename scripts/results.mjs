@@ -68,6 +68,32 @@ const CONNECTOR = {
   tasks: [{ id: 0, state: 'running', worker: '192.168.1.2', records: 5000, idleMs: 240, restarts: 0, lastError: null }],
 };
 const CONNECTOR_CHANGE = { example: CONNECTOR, notesOnly: true, notes: 'The connector after the change, as one entry of `connectors`.' };
+const APPLICATION = {
+  name: 'totals',
+  host: '192.168.1.1',
+  state: 'running',
+  reason: null,
+  failedUpdate: null,
+  restarts: 0,
+  checkpoint: '/home/fams/.fams-ops/fams/checkpoints/totals',
+  webUrl: 'http://192.168.1.1:4041',
+  recordsPerSecond: 250,
+  batchMs: 800,
+  lag: 40,
+  queries: [
+    {
+      name: 'query',
+      batchId: 71,
+      intervalMs: 0,
+      batchMs: 800,
+      rowsPerSecond: 250,
+      committedAt: '2026-11-22T21:08:33.000Z',
+      lag: 40,
+      waitingSince: '2026-11-22T21:08:33.400Z',
+      hasTemporaryCheckpoint: true,
+    },
+  ],
+};
 const SERVICES = { ...CHANGES, unreachable: [] };
 const SERVICES_NOTES = '`changes`, `actions` and `unreachable`, as for `provision`.';
 const REASSIGNMENT = { topic: 'user-behavior-topic', partition: 0, from: [0, 1, 2], to: [3, 1, 2], bytes: 1048576, outcome: 'changed' };
@@ -321,6 +347,16 @@ export const RESULTS = {
     example: { format: 'nftables', hosts: [{ host: '192.168.1.1', rules: '#!/usr/sbin/nft -f\n...' }] },
     notes: '`rules` is a script for `nft -f`, or a shell script with `--format iptables`.',
   },
+  applications: {
+    example: { applications: [APPLICATION] },
+    notes:
+      '`state` is `running`, `starting`, `stopping`, `held` (for `reason`), `finished`, `stopped`, `failed`, `absent` or `unknown`. `failedUpdate` is the exception of the last update while an earlier version runs. The figures are null without a structured query. A query has only `name`, `batchId` and `intervalMs` until the others apply.',
+  },
+  'applications reset': {
+    example: { ...CHANGES, notes: [] },
+    notesOnly: true,
+    notes: '`changes`, `actions` and `notes`, as for `provision`.',
+  },
   connectors: {
     example: { connectors: [CONNECTOR], missing: [] },
     notes: [
@@ -563,6 +599,7 @@ export const RESULTS = {
   status: {
     example: {
       mirror: { role: 'standby', peer: 'east', epoch: 1, lag: { records: 120, seconds: 2 }, reason: null },
+      applications: [APPLICATION],
       services: [
         {
           host: '192.168.1.1',

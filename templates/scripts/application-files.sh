@@ -25,7 +25,7 @@ uninstall() {
 change() {
   case $1 in
     retry) rm -f "$run.rejected" "$run.trial" ;;
-    reset=*) (umask 077 && mkdir -p "$base/run") && printf '%s\n' "$1" | cut -c 7- >"$run.reset" && rm -f "$run.checkpoint" ;;
+    reset=*) (umask 077 && mkdir -p "$base/run") && printf '%s\n' "$1" | cut -c 7- >"$run.reset" && rm -f "$run.checkpoint" "$run.finished" ;;
     forget-checkpoint) rm -f "$run.checkpoint" ;;
     uninstall) uninstall ;;
   esac

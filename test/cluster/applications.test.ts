@@ -32,7 +32,7 @@ describeCluster(
           timeout: 60_000,
         })
         .toMatch(/^0(,0)*$/);
-      expect((await fams.succeed('status')).result.applications).toMatchObject([{ name: 'totals', state: 'running', lag: 0 }]);
+      expect((await fams.succeed('applications')).result.applications).toMatchObject([{ name: 'totals', state: 'running', lag: 0 }]);
     });
 
     it('keeps its secret out of the log and the argument lists, and launches again without it', async () => {

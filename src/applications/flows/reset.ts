@@ -67,7 +67,7 @@ export function decideReset(name: string, { resolved, facts }: ClusterObservatio
       reset,
       ...(starts ? [startStage(component, [placed], [placed])] : []),
     ],
-    notes: starts ? [] : [`${name} is stopped, and its checkpoint is deleted when it next starts. Run "fams-ops launch"`],
+    notes: starts ? [] : [`${name} is stopped, and its checkpoint is deleted when it next starts. Run "fams-ops launch".`],
     refusals: [],
     confirmation: `This deletes the checkpoint ${checkpoint}, so ${name} loses its state and begins at its starting offsets again. Go ahead?`,
   };

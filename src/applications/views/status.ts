@@ -1,4 +1,4 @@
-// The table of applications in `status`.
+// The table of applications in `status` and `applications`.
 import { formatCount } from '../../util/text.js';
 import { durationText } from '../../views/duration.js';
 import { toSingleLine } from '../../views/terminal/sanitize.js';
@@ -7,7 +7,10 @@ import type { ApplicationSummary } from '../checks/summary.js';
 
 const count = (value: number | null): string => (value === null ? '-' : formatCount(Math.round(value)));
 
-export function applicationStatusLines(applications: readonly ApplicationSummary[]): readonly string[] {
+export const formatApplications = ({ applications }: { readonly applications: readonly ApplicationSummary[] }): string =>
+  applications.length === 0 ? 'This cluster runs no applications.' : applicationStatusLines(applications, detailsOf).slice(1).join('\n');
+
+export function applicationStatusLines(applications: readonly ApplicationSummary[], notesFor = notesOf): readonly string[] {
   if (applications.length === 0) return [];
   const rows = applications.map(({ name, host, state, recordsPerSecond, batchMs, lag }) => [
     name,
@@ -18,11 +21,27 @@ export function applicationStatusLines(applications: readonly ApplicationSummary
     count(lag),
   ]);
   const [title = '', ...lines] = formatTable([['APPLICATION', 'HOST', 'STATE', 'RECORDS/S', 'BATCH', 'LAG'], ...rows]).split('\n');
-  return ['', title, ...lines.flatMap((line, i) => [line, ...notesOf(applications[i]).map((note) => `    ${toSingleLine(note)}`)])];
+  return [
+    '',
+    title,
+    ...lines.flatMap((line, i) => [
+      line,
+      ...applications
+        .slice(i, i + 1)
+        .flatMap(notesFor)
+        .map((note) => `    ${toSingleLine(note)}`),
+    ]),
+  ];
 }
 
 /** The table of services has the reason why one is not running. */
-const notesOf = (application: ApplicationSummary | undefined): readonly string[] => [
-  ...(application?.reason && ['held', 'running'].includes(application.state) ? [application.reason] : []),
-  ...(application?.failedUpdate ? [`an earlier version runs, because the last update has failed: ${application.failedUpdate}`] : []),
+const notesOf = (application: ApplicationSummary): readonly string[] => [
+  ...(application.reason && ['held', 'running'].includes(application.state) ? [application.reason] : []),
+  ...(application.failedUpdate ? [`an earlier version runs, because the last update has failed: ${application.failedUpdate}`] : []),
+];
+
+const detailsOf = (application: ApplicationSummary): readonly string[] => [
+  ...new Set([...(application.reason === null ? [] : [application.reason]), ...notesOf(application)]),
+  `checkpoint: ${application.checkpoint}`,
+  ...(application.webUrl === null ? [] : [`Spark UI: ${application.webUrl}`]),
 ];

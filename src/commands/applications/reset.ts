@@ -17,6 +17,6 @@ export default class ApplicationsReset extends BaseCommand<typeof ApplicationsRe
   }
 
   protected override show(result: ResetResult): string {
-    return formatActionResults(result);
+    return [formatActionResults(result), ...result.notes].join('\n');
   }
 }

@@ -27,6 +27,7 @@ import type { VerifyResult } from '../../../src/flows/verify.js';
 import type { WhatifResult } from '../../../src/flows/whatif.js';
 import type { ConnectorSummary } from '../../../src/connect/checks/health/summary.js';
 import type { ResetResult } from '../../../src/applications/flows/reset.js';
+import type { ApplicationsResult } from '../../../src/applications/flows/list.js';
 
 interface Results {
   backup: BackupResult;
@@ -39,6 +40,7 @@ interface Results {
   failover: FailoverResult;
   feed: FeedResult;
   firewall: FirewallResult;
+  applications: ApplicationsResult;
   'applications reset': ResetResult;
   connectors: ConnectorsResult;
   'connectors show': ConnectorDetails;
