@@ -20,8 +20,6 @@ type Settings = Readonly<Record<string, string>>;
 /** How long a stop waits for the current batch. */
 export const DRAIN_MS = 120_000;
 
-const EXECUTOR_LOG_BYTES = 10 << 20;
-
 const HEADER = '# Written by fams-ops; edits are overwritten.';
 
 const propertiesFile = (path: string, settings: Settings): PlannedFile => ({
@@ -95,10 +93,6 @@ function sparkDefaultsOf({ application, instance, resolved }: ApplicationOnHost,
     'spark.driver.host': instance.host.address,
     ...storagePropertiesOf(cluster),
     ...(storage.kind === 's3' && { 'spark.executorEnv.AWS_EC2_METADATA_DISABLED': 'true' }),
-    'spark.executor.logs.rolling.strategy': 'size',
-    [`spark.executor.logs.rolling.${sparkGenerationOf(cluster).hasStructuredStreaming ? 'maxSize' : 'size.maxBytes'}`]:
-      String(EXECUTOR_LOG_BYTES),
-    'spark.executor.logs.rolling.maxRetainedFiles': '2',
   };
 }
 
