@@ -48,6 +48,7 @@ import {
 } from '../plan/credentials.js';
 import { reserveStage } from '../plan/disks/reserve.js';
 import { withRetentionSetFirst } from '../plan/consequences/keep-records.js';
+import { isApplication } from '../model/queries/applications.js';
 
 export interface ProvisionOptions extends DeployOptions, Omit<ProvisionRequest, 'allow' | 'planOnly'> {
   /** Also raise the feature levels to the defaults of the release. */
@@ -205,7 +206,11 @@ export function decideProvision(
   const own = plannerOf(resolved).surroundProvision(observation);
   const { stages, notes, needsAnotherRound } = planProvision(kafkaTier, facts, metadata, usersPlan.stages);
   // Also report orphaned streaming services, which the next launch will clean up.
-  const streaming = orphanedServiceNotes(filterComponents(resolved, componentTierFilter(componentSpecs, 'streaming')), facts);
+  const isStreaming = componentTierFilter(componentSpecs, 'streaming');
+  const streaming = orphanedServiceNotes(
+    filterComponents(resolved, (component) => isStreaming(component) && !isApplication(component)),
+    facts,
+  );
   const compaction = checkNoKeylessCompaction(stages, resolved.cluster, hasChanged ? 'TOPIC_FAILED' : 'DATA_REFUSED');
   return {
     stages: inProvisionOrder([

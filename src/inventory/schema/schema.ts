@@ -84,10 +84,9 @@ function hostSchema(specs: readonly ComponentSpec[]) {
       tls: tlsSchema.optional(),
       roles: z
         .array(z.string().meta({ enum: names }))
-        .min(1)
         .meta({
           description:
-            'Components to run on this host; other hosts are not affected. Default: all components, spread over the hosts without roles: controller (Kafka 4) or zookeeper (Kafka 0.8) on an odd number of them, at most five; spark-master and calculator on the first; producer on the last. connect runs only on hosts that list it.',
+            'Components to run on this host; other hosts are not affected. Default: all components, spread over the hosts without roles: controller (Kafka 4) or zookeeper (Kafka 0.8) on an odd number of them, at most five; spark-master and calculator on the first; producer on the last. connect runs only on hosts that list it. A host that only runs applications has an empty list.',
         })
         .optional(),
       connection: connectionSchema().optional(),

@@ -11,14 +11,18 @@ export const HOSTS = ['10.0.0.1', '10.0.0.2', '10.0.0.3'] as const;
 interface InventoryOptions {
   readonly kafka?: '4.4.0' | '0.8.2.1';
   readonly home?: string;
+  readonly hosts?: readonly unknown[];
   readonly storage?: string | undefined;
 }
 
 /** @param application the keys of `totals`; null for an inventory without it */
-export function clusterWith(application: object | null, { kafka = '4.4.0', home = '/home/fams', storage }: InventoryOptions = {}): Cluster {
+export function clusterWith(
+  application: object | null,
+  { kafka = '4.4.0', home = '/home/fams', hosts = HOSTS, storage }: InventoryOptions = {},
+): Cluster {
   const inventory = {
     cluster: 'fams',
-    hosts: HOSTS,
+    hosts,
     paths: { home },
     kafka: { version: kafka },
     streaming: false,

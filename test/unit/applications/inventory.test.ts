@@ -30,6 +30,11 @@ it.each<[string, Parameters<typeof clusterWith>]>([
   ['is set by fams-ops', [{ env: { FAMS_OPS_CHECKPOINT: '/tmp' } }]],
 ])('refuses: %s', (problem, inventory) => expect(problemsOf(...inventory)).toEqual([expect.stringContaining(problem)]));
 
+it('a host may have no role if it runs an application', () => {
+  const hosts = ['10.0.0.1', { address: '10.0.0.2', roles: [] }];
+  expect([problemsOf({ host: '10.0.0.2' }, { hosts }), problemsOf({}, { hosts })]).toEqual([[], ['hosts[1].roles is an empty list']]);
+});
+
 it('an application is a change for launch, and none for provision', () => {
   const digests = (tier: 'storage' | 'streaming'): number =>
     new Set([null, {}].map((application) => inventoryDigestOf(tier, resolveClusterFromInventory(clusterWith(application))))).size;
