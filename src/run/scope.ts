@@ -26,7 +26,7 @@ export function refuseUnknown(kind: string, names: readonly string[], known: rea
   if (unknownName === undefined) return;
   const guess = nearestName(unknownName, known);
   throw new AppError('USAGE', `There is no ${kind} "${unknownName}" in the inventory.`, {
-    todo: [guess === undefined ? `Available ${kind}s: ${known.join(', ')}.` : `Did you mean "${guess}"?`],
+    todo: [guess === undefined ? `Available ${kind}s: ${known.join(', ') || 'none'}.` : `Did you mean "${guess}"?`],
   });
 }
 

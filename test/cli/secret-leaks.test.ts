@@ -20,6 +20,8 @@ const COMMAND_ARGS: Readonly<Record<string, readonly string[] | null>> = {
   bundle: [],
   check: [],
   'client-config': [],
+  applications: [],
+  'applications:reset': ['totals'],
   connectors: [],
   'connectors:reset': ['orders-db'],
   'connectors:restart': ['orders-db'],

@@ -4,7 +4,7 @@ import type { ConfigKeyTable } from '../../model/component.js';
 export const applicationOnlyKeys: NonNullable<ConfigKeyTable['dropped']> = [
   {
     regex: /^spark\.(eventLog|sql|streaming|jars|driver|executor(?!\.logs\.)|executorEnv|hadoop|pyspark)(\.|$)/,
-    why: 'it is a property of an application, and spark.config is only for the masters and workers. Set it in the config of an application, or with "fams-ops submit --conf"',
+    why: 'it is a property of an application, and spark.config is only for the masters and workers. Set it in the config of an application, or with the flag --conf of submit',
   },
 ];
 

@@ -1,6 +1,7 @@
 // The command table: every command that reads or changes Kafka, run on both generations. The rows of one generation share a cluster and
 // run in this order. test/cli/command-table.test.ts fails for a command that is neither here nor in WITHOUT_KAFKA.
 import type { Generation } from './generations.js';
+import { APPLICATION_ROWS } from './application-rows.js';
 import { BACKUP_ROWS } from './backup-rows.js';
 import { CONNECTOR_ROWS, FAILOVER_ROW } from './connector-rows.js';
 import { GROUP_ROWS } from './group-rows.js';
@@ -19,6 +20,7 @@ const ROWS = [
   ...GROUP_ROWS,
   ...CONNECTOR_ROWS,
   FAILOVER_ROW,
+  ...APPLICATION_ROWS,
   ...CHANGE_ROWS,
   ...SERVICE_ROWS,
   ...INSPECTION_ROWS,

@@ -14,7 +14,7 @@ it('no release belongs to two generations', () => {
 });
 
 it('every component has a runtime', () => {
-  expect(componentSpecs.map(({ name }) => name).toSorted()).toEqual(Object.keys(componentRuntimes).toSorted());
+  expect([...componentSpecs.map(({ name }) => name), 'applications'].toSorted()).toEqual(Object.keys(componentRuntimes).toSorted());
 });
 
 it('a check applies unless only another generation lists it', () => {

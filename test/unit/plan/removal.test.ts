@@ -41,7 +41,9 @@ describe('planRemoval', () => {
     expect(removals).toContainEqual(
       expect.objectContaining({ path: KAFKA, real: KAFKA, proof: { of: 'software', record: `${BASE}/bundles/kafka.record` } }),
     );
-    expect(removals).toContainEqual(expect.objectContaining({ path: BASE, proof: { of: 'base', names: BASE_DIR_ENTRY_PATTERN } }));
+    expect(removals).toContainEqual(
+      expect.objectContaining({ path: BASE, proof: { of: 'base', names: `${BASE_DIR_ENTRY_PATTERN}|^checkpoints$` } }),
+    );
   });
 
   it('notes data directories that are no longer in the inventory', () => {

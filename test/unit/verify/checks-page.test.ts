@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { componentSpecsFor } from '../../../src/registry/specs.js';
 import { isCheckForKafkaVersion, kafkaGenerations } from '../../../src/kafka/generations.js';
 import type { Check } from '../../../src/model/check.js';
+import { ANY_APPLICATION } from '../../../src/model/queries/applications.js';
 import { allChecks } from '../../../src/verify/select-checks.js';
 
 const PAGE = fileURLToPath(new URL('../../../docs/checks.md', import.meta.url));
@@ -18,6 +19,7 @@ const PARTS: readonly (readonly [string, string])[] = [
   ['spark', 'Spark'],
   ['producer', 'Producer'],
   ['calculator', 'Calculator'],
+  ['application', 'Applications'],
 ];
 
 const HEAD = `# Health checks
@@ -34,7 +36,9 @@ function generationsOf({ id, of }: Check): readonly string[] {
   const roles = [of].flat();
   const runsOn = (version: string): boolean =>
     isCheckForKafkaVersion(id, version) &&
-    (roles.includes('hosts') || componentSpecsFor({ kafka: { version } }).some(({ name }) => roles.includes(name)));
+    (roles.includes('hosts') ||
+      roles.includes(ANY_APPLICATION) ||
+      componentSpecsFor({ kafka: { version } }).some(({ name }) => roles.includes(name)));
   return kafkaGenerations
     .toReversed()
     .filter(({ versions }) => versions.some(runsOn))

@@ -19,7 +19,7 @@ describe('all checks', () => {
     const all = ids(allChecks);
     expect(all.indexOf('kafka.certificates')).toBe(all.indexOf('controller.quorum') - 1);
     expect([...new Set(all.filter((id) => id !== 'kafka.certificates' && id !== 'kafka.addresses').map((id) => id.split('.')[0]))]).toEqual(
-      ['host', 'zookeeper', 'controller', 'kafka', 'connect', 'mirror', 'spark', 'producer', 'calculator'],
+      ['host', 'zookeeper', 'controller', 'kafka', 'connect', 'mirror', 'spark', 'producer', 'calculator', 'application'],
     );
   });
 });
