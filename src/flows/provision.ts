@@ -49,6 +49,7 @@ import {
 import { reserveStage } from '../plan/disks/reserve.js';
 import { withRetentionSetFirst } from '../plan/consequences/keep-records.js';
 import { isApplication } from '../model/queries/applications.js';
+import { pendingApplicationNotes } from '../plan/pending-applications.js';
 
 export interface ProvisionOptions extends DeployOptions, Omit<ProvisionRequest, 'allow' | 'planOnly'> {
   /** Also raise the feature levels to the defaults of the release. */
@@ -218,7 +219,14 @@ export function decideProvision(
       ...placeStages('before-services', own.before),
       ...placeStages('after-services', own.after),
     ]),
-    notes: [...upgradeNotes(observation), ...notes, ...usersPlan.notes, ...streaming, ...own.notes],
+    notes: [
+      ...upgradeNotes(observation),
+      ...notes,
+      ...usersPlan.notes,
+      ...streaming,
+      ...pendingApplicationNotes(observation),
+      ...own.notes,
+    ],
     appliesTier: 'storage',
     warnings: own.notes,
     needsAnotherRound: needsAnotherRound || own.needsAnotherRound,

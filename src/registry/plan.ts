@@ -5,6 +5,7 @@ import {
   applicationSecretPathsOf,
   applicationSecretVariablesOf,
   applicationStatePathsOf,
+  removedApplicationPathsOf,
   withoutApplicationsOnStandby,
 } from '../applications/plan/hooks.js';
 import { backupMonitoring } from '../backup/plan/monitoring.js';
@@ -27,6 +28,9 @@ export const featureStatePathsOf = (cluster: Cluster, host: Host): readonly stri
 
 /** Like `featureStatePathsOf`, but the facts have only their hashes. */
 export const featureSecretPathsOf = applicationSecretPathsOf;
+
+/** The same for a role that is installed, but no longer in the inventory. */
+export const removedRoleStatePathsOf = removedApplicationPathsOf;
 
 /** Gives other hosts the roles that can leave an unreachable one. */
 export const relocateFeatureRoles = relocateApplications;

@@ -7,7 +7,7 @@ import type { HostConnections } from './connections.js';
 import { gatherFacts } from '../hosts/facts/gather.js';
 import type { HostFactsRequest, HostFacts } from '../model/facts.js';
 import type { HostSession } from '../model/session.js';
-import { relocateFeatureRoles } from '../registry/plan.js';
+import { relocateFeatureRoles, removedRoleStatePathsOf } from '../registry/plan.js';
 import { formerHostnames } from '../kafka/index.js';
 import { buildHostFactsRequest, dataDirsNotInInventory } from '../plan/resolve/resolve.js';
 
@@ -51,5 +51,6 @@ export async function queryHostFacts(
   const removed = (first.applications ?? []).filter((component) => !assumed.components.includes(component));
   if (formerDirs.length + names.length + removed.length === 0) return first;
   const request = buildHostFactsRequest(assumed, host, formerDirs, names);
-  return query({ ...request, services: [...request.services, ...removed] });
+  const files = [...request.files, ...removed.flatMap((component) => removedRoleStatePathsOf(component, cluster, host))];
+  return query({ ...request, files, services: [...request.services, ...removed] });
 }

@@ -108,7 +108,8 @@ describeCluster(
           { name: 'ranking', file: 'ranking.py', args: ['views', 'rankings', '10 seconds', '5 seconds'], user: 'etl' },
         ],
       });
-      await fams.succeedDespite(RECENT_CRASH, 'launch');
+      await fams.fail(2, 'QUESTION_UNANSWERED', 'launch');
+      await fams.succeedDespite(RECENT_CRASH, 'launch', '--yes');
       await waitUntil('two rankings', 180_000, async () => (await kcat.records('rankings')).length >= 2 || 'fewer');
       const state = async () => (await fams.succeed('status')).result.applications.map((one) => one.state);
       await expect.poll(state, { timeout: 120_000 }).toEqual(['finished', 'running']);

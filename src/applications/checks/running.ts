@@ -91,6 +91,8 @@ function judgeProcess({ application, placed, host, service, target, state, rejec
     : warn(target, 'running', `is running, but ${state.reason}`, logs);
 }
 
+const UNUSED_CHECKPOINT_REMEDY = remedy`If a query should, correct its checkpointLocation and run ${conditional(ops.launch)}. Otherwise delete the files of that query.`;
+
 const applicationProgress = check({
   id: 'application.progress',
   title: 'Streaming queries make progress',
@@ -100,12 +102,16 @@ const applicationProgress = check({
   explain:
     'Checks the structured streaming queries of each application. It is critical if records have been waiting for critSeconds, on top ' +
     'of the trigger interval and twice the last batch time, without a batch being committed. It warns of a query without the option ' +
-    'checkpointLocation, which starts over at every restart. A DStream or a plain JVM program has no such query; kafka.lag covers its ' +
+    'checkpointLocation, which starts over at every restart, and of state that no query uses any more. ' +
+    'A DStream or a plain JVM program has no such query; kafka.lag covers its ' +
     'consumer group.',
   judge: ({ facts }, resolved, placed, limits) =>
     observed(deployedApplicationsOf({ ...resolved, placed }, facts)).map((one) => {
       const findings = (one.state?.queries ?? []).map((query) => judgeQuery(query, one, limits));
       const problem = findings.find(({ status }) => status === 'crit') ?? findings.find(({ status }) => status === 'warn');
+      const unused = one.state?.state === 'running' ? one.state.unusedCheckpoint : undefined;
+      if (unused !== undefined && problem?.status !== 'crit')
+        return warn(one.target, null, `no query uses the state in ${unused} any more`, UNUSED_CHECKPOINT_REMEDY);
       if (findings.length === 0) return ok(one.target, null, 'no structured query is running');
       return problem ?? ok(one.target, findings[0]?.value ?? null, findings.map(({ message }) => message).join('; '));
     }),

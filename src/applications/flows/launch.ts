@@ -22,7 +22,8 @@ export const applicationsParticipant = (env: Environment): LaunchParticipant => 
     return {
       ...decision,
       stages: [...withSecrets(decision.stages, plan.secrets), ...plan.stages],
-      notes: [...decision.notes, ...plan.notes],
+      notes: [...decision.notes, ...plan.notes, ...plan.warnings],
+      ...(plan.warnings.length > 0 && { warnings: plan.warnings, confirmation: 'Go ahead?' }),
       refusals: [...decision.refusals, ...plan.refusals],
     };
   },

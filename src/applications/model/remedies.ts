@@ -5,6 +5,6 @@ export const resetCommandOf = (name: string): Remedy => destroys('fams-ops appli
 
 /** The ways on for an application whose checkpoint is missing or does not fit the cluster. */
 export const checkpointRemedy = (name: string): Remedy =>
-  remedy`If you have the right checkpoint, put it there and run ${conditional(changes('fams-ops restart', name))}. To start over without the state, run ${resetCommandOf(name)}.`;
+  remedy`If you have the right checkpoint, replace that directory with it and run ${conditional(changes('fams-ops restart', name))}. To start over without the state, run ${resetCommandOf(name)}.`;
 
 export const REASSIGN_REMEDY = remedy`Run ${ops.launch}, which assigns each application to one host.`;

@@ -29,6 +29,8 @@ const stateSchema = z.object({
   cause: z.enum(['unavailable', 'unassigned', 'checkpoint']).exactOptional(),
   reason: z.string().exactOptional(),
   webUrl: z.string().exactOptional(),
+  /** A directory with the state of an earlier query, which no query of this process has. */
+  unusedCheckpoint: z.string().exactOptional(),
   queries: z.array(querySchema).default([]),
 });
 

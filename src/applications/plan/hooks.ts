@@ -2,7 +2,7 @@
 import { recordedMirrorOf } from '../../mirror/model/record.js';
 import type { Cluster, Host } from '../../model/cluster.js';
 import type { FactsByHost } from '../../model/facts.js';
-import { applicationComponentOf } from '../../model/queries/applications.js';
+import { applicationComponentOf, applicationNameOf } from '../../model/queries/applications.js';
 import { applicationPathsOf } from '../model/paths.js';
 import { withoutApplicationRoles } from '../model/placement.js';
 import { applicationsOf, secretVariablesOf, type Application } from '../model/settings.js';
@@ -15,6 +15,10 @@ export const applicationStatePathsOf = (cluster: Cluster, host: Host): readonly 
     const { stamp, rejected, lastRunVersion } = applicationPathsOf(application.name, cluster, host);
     return runsOn(application, host) ? [stamp, rejected, lastRunVersion] : [stamp];
   });
+
+export const removedApplicationPathsOf = (component: string, cluster: Cluster, host: Host): readonly string[] => [
+  applicationPathsOf(applicationNameOf(component), cluster, host).stamp,
+];
 
 export const applicationSecretPathsOf = (cluster: Cluster, host: Host): readonly string[] =>
   applicationsOf(cluster).flatMap((application) =>

@@ -14,7 +14,7 @@ import { textOnHost } from '../model/state.js';
 import { planAssignments, type Assignments } from './assignments.js';
 import { deployedApplicationsOf, type DeployedApplication } from './deployed.js';
 import { versionDigestIn } from './launcher-files.js';
-import { planCheckpointMove } from './moves.js';
+import { planCheckpointMove, renameWarnings } from './moves.js';
 import { planSecrets, type Environment } from './secrets.js';
 
 export interface ApplicationsPlan {
@@ -22,6 +22,8 @@ export interface ApplicationsPlan {
   readonly secrets: readonly Action[];
   readonly stages: readonly Stage[];
   readonly notes: readonly string[];
+  /** Each needs a confirmation. */
+  readonly warnings: readonly string[];
   readonly refusals: readonly AppError[];
 }
 
@@ -68,6 +70,7 @@ export function planApplications(
     secrets: plans.flatMap(({ secrets }) => secrets.actions),
     stages: stages.filter(({ actions }) => actions.length > 0),
     notes: all.length < applicationsOf(cluster).length ? [STANDBY_NOTE] : all.filter(({ host }) => host === undefined).map(unreachableNote),
+    warnings: renameWarnings(all, cluster, facts),
     refusals: plans.flatMap(({ secrets, move }) => [...move.refusals, ...secrets.refusals]),
   };
 }

@@ -9,6 +9,9 @@ import { applicationPathsOf } from '../model/paths.js';
 import { resetCommandOf } from '../model/remedies.js';
 import { textOnHost } from '../model/state.js';
 import type { DeployedApplication } from './deployed.js';
+import { applicationNameOf } from '../../model/queries/applications.js';
+import { formatList } from '../../util/text.js';
+import { findApplication } from '../model/settings.js';
 
 interface UsedCheckpoint {
   readonly host: Host;
@@ -17,6 +20,12 @@ interface UsedCheckpoint {
 
 const placeOf = ({ host, location }: UsedCheckpoint, cluster: Cluster): string =>
   location.startsWith(`${baseDirOf(cluster, host)}/`) ? `${location} on ${host.name}` : location;
+
+const usedCheckpointsOf = (name: string, cluster: Cluster, facts: FactsByHost): readonly UsedCheckpoint[] =>
+  cluster.hosts.flatMap((host) => {
+    const location = textOnHost(facts.get(host.name), applicationPathsOf(name, cluster, host).stamp)?.trim();
+    return location === undefined ? [] : [{ host, location }];
+  });
 
 /**
  * A running application is not moved away from its checkpoint. A stopped one is, because the operator may have copied the checkpoint; its new
@@ -27,10 +36,7 @@ export function planCheckpointMove(
   cluster: Cluster,
   facts: FactsByHost,
 ): { readonly actions: readonly Action[]; readonly refusals: readonly AppError[] } {
-  const used = cluster.hosts.flatMap((host) => {
-    const location = textOnHost(facts.get(host.name), applicationPathsOf(name, cluster, host).stamp)?.trim();
-    return location === undefined ? [] : [{ host, location }];
-  });
+  const used = usedCheckpointsOf(name, cluster, facts);
   const target = placeOf({ host: instance.host, location: checkpoint }, cluster);
   const left = used.find(
     (one) => placeOf(one, cluster) !== target && isServiceActive(facts.get(one.host.name)?.services[instance.component]),
@@ -49,4 +55,22 @@ export function planCheckpointMove(
   const head = actionHead(instance.host.name, instance.component, 'file', paths.stamp);
   const summary = `record that ${name} needs its checkpoint in ${checkpoint}`;
   return { actions: [{ ...head, summary, path: paths.stamp, text: `${checkpoint}\n`, mode: 0o600 }], refusals: [] };
+}
+
+/** A rename looks like a removal and a new application, and the checkpoint does not follow it. */
+export function renameWarnings(deployed: readonly DeployedApplication[], cluster: Cluster, facts: FactsByHost): readonly string[] {
+  const stampsOf = (name: string, hosts = cluster.hosts): readonly UsedCheckpoint[] =>
+    usedCheckpointsOf(name, { ...cluster, hosts }, facts);
+  const left = cluster.hosts.flatMap((host) =>
+    (facts.get(host.name)?.applications ?? [])
+      .filter((component) => findApplication(cluster, component) === undefined)
+      .flatMap((component) => stampsOf(applicationNameOf(component), [host])),
+  );
+  const added = deployed.filter(({ application, service }) => service?.state === 'absent' && stampsOf(application.name).length === 0);
+  if (left.length === 0) return [];
+  return added.map(
+    ({ application: { name }, checkpoint, placed }) =>
+      `application ${name} is new, and does not get the checkpoint of a removed one (${formatList(left.map((one) => placeOf(one, cluster)))}). ` +
+      `If it was renamed, stop it under its old name, and copy that directory to ${placeOf({ host: placed.instance.host, location: checkpoint }, cluster)} first`,
+  );
 }

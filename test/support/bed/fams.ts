@@ -1,5 +1,5 @@
 // Runs the built CLI on the operator side of a test bed.
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
@@ -122,6 +122,8 @@ export class Fams {
 
   /** Fetches the inventory's software into the cache. It runs outside the test bed, whose network reaches no registry. */
   async bundle(): Promise<void> {
+    // Resolving wheels asks the hosts for their Python, and outside the test bed their addresses are on the machine's real network.
+    if (/^\s*requirements:/m.test(await readFile(this.inventory, 'utf8'))) throw new Error('resolve requirements inside the test bed');
     await execa(this.node, [this.program, 'bundle', '-i', this.inventory], { timeout: 3 * DEADLINE_MS });
   }
 

@@ -38,5 +38,6 @@ it.each<[RegExp, Parameters<typeof problems>]>([
   [/^crit: has not reported its state/, [{}, { pid: 7 }]],
   [/^crit: is held back, because it is missing/, [{}, { state: 'held', cause: 'checkpoint', reason: 'it is missing' }]],
   [/^crit: is not running/, [{ state: 'stopped', pid: null }, {}]],
+  [/^warn: no query uses the state in .*old/, [{}, { unusedCheckpoint: '/checkpoints/totals/old/' }]],
   [/^warn: query has a temporary checkpoint/, [{}, {}, { hasTemporaryCheckpoint: true }]],
 ])('reports %s', (message, situation) => expect(problems(...situation)).toEqual([expect.stringMatching(message)]));

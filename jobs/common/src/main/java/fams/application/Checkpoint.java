@@ -5,6 +5,7 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -79,6 +80,10 @@ final class Checkpoint {
     Map<String, String> entries = new TreeMap<>();
     for (String key : record.stringPropertyNames()) if (key.startsWith(prefix)) entries.put(key.substring(prefix.length()), record.getProperty(key));
     return entries;
+  }
+
+  List<String> names() throws IOException {
+    return storage.names();
   }
 
   synchronized void replaceSection(String prefix, Map<String, String> entries) throws Hold, IOException {

@@ -254,6 +254,7 @@ public final class Launcher {
     // A failure during an outage of Kafka or the storage says nothing about a new version.
     if (hold != null) quietly(versions::cancelTrial);
     else if (workload.phase() == Workload.Phase.PROVEN) quietly(versions::markProven);
+    else if (workload.hasFailedAfterProgress()) quietly(versions::cancelTrial);
     try {
       Thread.sleep(Math.max(0, MIN_UPTIME_MS - ManagementFactory.getRuntimeMXBean().getUptime()));
     } catch (InterruptedException e) {

@@ -14,11 +14,14 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Writes the files from which fams-ops and the supervisor learn how the application is. Write errors never stop it. */
 final class Status {
   private static final int MAX_FAILURE_CHARS = 8000;
   private static final int MAX_SUMMARY_CHARS = 500;
+  private static final Pattern PYTHON_EXCEPTION = Pattern.compile("^(?:\\w+\\.)*\\w*(?:Error|Exception)\\b.*$", Pattern.MULTILINE);
   private final LaunchSettings settings;
   private final Secrets secrets;
   private final long pid = Long.parseLong(ManagementFactory.getRuntimeMXBean().getName().split("@")[0]);
@@ -66,7 +69,11 @@ final class Status {
   static String rootCauseOf(Throwable failure) {
     Throwable cause = failure;
     for (int depth = 0; cause.getCause() != null && depth < 100; depth++) cause = cause.getCause();
-    return cause.toString();
+    String text = cause.toString();
+    // Py4J and the Python workers quote a whole traceback, which has the exception at its end.
+    Matcher line = PYTHON_EXCEPTION.matcher(text.contains("Traceback (most recent call last)") ? text : "");
+    while (line.find()) text = line.group();
+    return text;
   }
 
   static String stackTraceOf(Throwable failure) {

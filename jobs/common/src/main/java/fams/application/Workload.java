@@ -9,11 +9,16 @@ interface Workload {
     STARTING,
     /** It works, but has had nothing to do. */
     READY,
-    /** It has processed records. */
+    /** All its parts have processed records. */
     PROVEN
   }
 
   Phase phase();
+
+  /** Whether only parts have failed that have processed records with this version, so that an earlier version would be no remedy. */
+  default boolean hasFailedAfterProgress() {
+    return false;
+  }
 
   /** Does the periodic work that needs Kafka or the storage. */
   default void synchronize() throws Hold, IOException {}

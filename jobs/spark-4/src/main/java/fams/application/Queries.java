@@ -26,6 +26,7 @@ final class Queries implements Workload {
   private final QueryRecords records;
   /** By checkpoint, so that a query that the application starts again replaces its earlier run. */
   private final Map<String, Query> queries = new ConcurrentHashMap<>();
+  private volatile List<String> unused = List.of();
   private volatile long lastStartMs;
   private volatile boolean isDraining;
 
@@ -117,17 +118,27 @@ final class Queries implements Workload {
     if (queries.isEmpty()) return JobWatch.phase();
     boolean hasFailed = queries.values().stream().anyMatch(query -> query.execution.exception().isDefined() && !query.hasProcessedRows);
     if (hasFailed || Launcher.workingMs() - lastStartMs < GRACE_MS || !active().stream().allMatch(Query::isReady)) return Phase.STARTING;
-    return queries.values().stream().anyMatch(query -> query.hasProcessedRows) ? Phase.PROVEN : Phase.READY;
+    return queries.values().stream().allMatch(query -> query.hasProcessedRows) ? Phase.PROVEN : Phase.READY;
+  }
+
+  @Override
+  public boolean hasFailedAfterProgress() {
+    List<Query> failed = queries.values().stream().filter(query -> query.execution.exception().isDefined()).toList();
+    return !failed.isEmpty() && failed.stream().allMatch(query -> query.hasProcessedRows);
   }
 
   @Override
   public void synchronize() throws Hold, IOException {
-    if (!queries.isEmpty()) records.synchronize(queries.values().stream().filter(query -> !query.isParked || !query.offsets().isEmpty()).toList());
+    if (queries.isEmpty()) return;
+    records.synchronize(queries.values().stream().filter(query -> !query.isParked || !query.offsets().isEmpty()).toList());
+    unused = records.unusedPlaces(queries.values());
   }
 
   @Override
   public void describe(Json state) {
     state.raw("queries", active().stream().map(query -> query.describe().toString()).collect(Collectors.joining(",", "[", "]")));
+    List<String> places = unused;
+    if (!places.isEmpty()) state.put("unusedCheckpoint", launcher.checkpoint.location() + places.get(0));
   }
 
   @Override

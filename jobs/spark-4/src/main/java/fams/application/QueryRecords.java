@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -51,6 +52,14 @@ final class QueryRecords {
     long latest = group.committed().values().stream().filter(Objects::nonNull).map(OffsetAndMetadata::metadata)
         .filter(metadata -> metadata.startsWith(prefix)).mapToLong(metadata -> Long.parseLong(metadata.substring(prefix.length()))).max().orElse(-1);
     if (latest > query.batchId) throw checkpoint.problem("is an older copy: it ends with batch " + query.batchId + ", but batch " + latest + " was committed");
+  }
+
+  /** The places of earlier queries whose files are still there, and that none of these has. */
+  List<String> unusedPlaces(Collection<Query> queries) throws IOException {
+    List<String> places = checkpoint.section("query.").keySet().stream().filter(key -> key.endsWith("/:" + ID))
+        .map(key -> key.substring(0, key.length() - ID.length() - 1)).filter(place -> queries.stream().noneMatch(query -> place.equals(query.place))).toList();
+    List<String> names = places.isEmpty() ? List.of() : checkpoint.names();
+    return places.stream().filter(place -> names.contains(place.equals("/") ? "commits" : place.split("/")[1])).toList();
   }
 
   private static Collection<String> topicsIn(Map<String, String> recorded) {

@@ -1,0 +1,42 @@
+// An application with two queries, of which one is busy and one idle.
+import { expect, it } from 'vitest';
+import { expectExactTotals, TOTALS, TOTALS_INVENTORY, TOTALS_SCRIPT, writeBesideInventory } from '../support/applications/totals.js';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+
+const BUSY_QUERY = `
+(spark.readStream.format("rate").load().writeStream.format("noop").trigger(processingTime="5 seconds")
+    .option("checkpointLocation", os.environ["FAMS_OPS_CHECKPOINT"] + "/busy").start())
+`;
+
+const scriptWith = (directory: string): string =>
+  TOTALS_SCRIPT.replace('["FAMS_OPS_CHECKPOINT"]', `$& + "/${directory}"`).replace('\n(totals.writeStream', `${BUSY_QUERY}$&`);
+
+const options = { hosts: 1, rootfs: 'python', generation: KAFKA_4, inventory: TOTALS_INVENTORY, timeout: 600_000 } as const;
+
+describeCluster('an application with two queries', options, ({ fams, kcat }) => {
+  const application = async () => (await fams.succeed('applications')).result.applications[0];
+
+  it('goes back to the previous version if the idle query fails at its first record', async () => {
+    writeBesideInventory(fams, TOTALS.file, scriptWith('totals'));
+    await fams.bundle();
+    await fams.succeed('launch');
+    await expectExactTotals(kcat);
+    const failing = 'def fail(rows, batch):\n    raise OSError("db down")\n';
+    writeBesideInventory(fams, TOTALS.file, failing + scriptWith('totals').replace('.outputMode("update")', '$&.foreachBatch(fail)'));
+    await fams.succeed('launch');
+    await expect
+      .poll(async () => (await application())?.queries.some(({ rowsPerSecond = 0 }) => rowsPerSecond > 0), { timeout: 120_000 })
+      .toBe(true);
+    await expectExactTotals(kcat);
+    expect((await application())?.failedUpdate).toBe('OSError: db down');
+  });
+
+  it('warns of state that no query uses any more', async () => {
+    writeBesideInventory(fams, TOTALS.file, scriptWith('totals-v2'));
+    const { verify } = (await fams.exitWith(3, 'launch')).result;
+    expect(verify?.checks.filter(({ status }) => status === 'warn').map(({ message }) => message)).toEqual([
+      expect.stringMatching(/^no query uses the state in .*\/totals\/totals\//),
+    ]);
+  });
+});
