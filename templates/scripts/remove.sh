@@ -71,6 +71,8 @@ unmanaged_process_in() {
 
 base_is_ours() {
   if [ -e "$real/bin/process.sh" ] || [ -d "$real/lock" ] || [ -n "$(ls "$real/bundles" 2>/dev/null)" ]; then return 0; fi
+  # A destroy without --data leaves the checkpoints of the applications.
+  for record in "$real"/checkpoints/*/fams-ops.properties; do [ ! -f "$record" ] || return 0; done
   # On a host that has lost its disk, the history that a later run wrote may be the only file.
   if [ "$(contents "$real")" = ./history/runs.jsonl ]; then return 0; fi
   other=$(contents "$real" | sed 's,^\./,,' | few)

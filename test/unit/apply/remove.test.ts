@@ -256,6 +256,14 @@ describe.each(SHELLS)('%s', (shell) => {
     expect(readdirSync(at.home)).toEqual([]);
   });
 
+  test('removes the checkpoints that an earlier destroy has left, if it is asked to', { timeout: LONG }, async () => {
+    const at = host();
+    mkdirSync(join(at.base, 'checkpoints/totals'), { recursive: true });
+    writeFileSync(join(at.base, 'checkpoints/totals/fams-ops.properties'), 'format=1');
+    expect(await dryRunAndRemove(at, base(at))).toEqual(['emptied', 'ok']);
+    expect(await dryRunAndRemove(at, remove(at.base, { of: 'base', names: '^checkpoints$' }))).toEqual(['goes', 'changed']);
+  });
+
   test('does not follow a symlink in place of the base directory', { timeout: LONG }, async () => {
     const at = host();
     const elsewhere = join(at.dir, 'elsewhere');
