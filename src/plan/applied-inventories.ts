@@ -11,7 +11,7 @@ const MAX_ENTRIES = 200;
 
 export interface AppliedInventory {
   readonly tier: DeploymentTier;
-  /** See `inventoryDigestOf`. */
+  /** See `inventoryVersionOf`. */
   readonly digest: string;
   /** Orders the entries, whatever the clocks say. It is raised under the cluster lock. */
   readonly sequence: number;

@@ -69,8 +69,6 @@ function tierSettingsOf(
   return { ...own, hosts: tierHosts };
 }
 
-export const inventoryDigestOf = (...args: Parameters<typeof tierSettingsOf>): string => sha256(canonical(tierSettingsOf(...args)));
-
 export interface InventoryVersion {
   readonly cluster: Cluster;
   readonly digest: string;

@@ -40,9 +40,10 @@ describeCluster(
         await fams.run('provision', '--new-certificates', '--yes', ...ONE_BROKER);
         await clientCertificate(bed);
         await expectExactTotals(kcat);
-        await fams.succeedDespite([...CRASHES, 'kafka.certificates'], 'launch');
+        await fams.succeedDespite([...CRASHES, 'host.config'], 'launch');
         await fams.succeedDespite(CRASHES, 'provision', ...ONE_BROKER);
         await clientCertificate(bed);
+        await fams.succeedDespite(CRASHES, 'launch');
       },
       'the launch of an update is killed': async () => {
         edit();

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { AppError } from '../../../src/errors/app-error.js';
-import { inventoryDigestOf } from '../../../src/plan/inventory-digest.js';
+import { inventoryVersionOf } from '../../../src/plan/inventory-digest.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
 import { clusterWith } from '../../support/applications/fixtures.js';
 
@@ -37,6 +37,6 @@ it('a host may have no role if it runs an application', () => {
 
 it('an application is a change for launch, and none for provision', () => {
   const digests = (tier: 'storage' | 'streaming'): number =>
-    new Set([null, {}].map((application) => inventoryDigestOf(tier, resolveClusterFromInventory(clusterWith(application))))).size;
+    new Set([null, {}].map((application) => inventoryVersionOf(tier, resolveClusterFromInventory(clusterWith(application))).digest)).size;
   expect([digests('storage'), digests('streaming')]).toEqual([1, 2]);
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseInventory } from '../../../src/inventory/parse.js';
 import type { DeploymentTier } from '../../../src/model/component.js';
 import { formatAppliedInventories, parseAppliedInventories, type AppliedInventory } from '../../../src/plan/applied-inventories.js';
-import { inventoryDigestOf } from '../../../src/plan/inventory-digest.js';
+import { inventoryVersionOf } from '../../../src/plan/inventory-digest.js';
 import { componentSpecs } from '../../../src/registry/specs.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
 import { Random } from '../../world/random.js';
@@ -18,7 +18,7 @@ users: [{ name: shop, read: [orders, clicks], passwordFile: secrets/shop.txt }]
 
 function digestOf(text: string, directory = '/home/alice', tier: DeploymentTier = 'storage'): string {
   const { cluster } = parseInventory(text, `${directory}/fams.yaml`, { home: directory, specs: componentSpecs });
-  return inventoryDigestOf(tier, resolveClusterFromInventory(cluster));
+  return inventoryVersionOf(tier, resolveClusterFromInventory(cluster)).digest;
 }
 
 describe('the digest of an inventory', () => {
