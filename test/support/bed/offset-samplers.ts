@@ -10,6 +10,12 @@ const BASE = '/home/fams/.fams-ops/fams';
 const SAMPLE_EVERY_SECOND = `cd ${BASE}; run=${BASE}/run/kafka; . bin/process.sh; end_marks
 setsid sh bin/marks.sh ${BASE} kafka 1 </dev/null >/dev/null 2>&1 &`;
 
+/** While a sampler takes a sample, its subshells have its command line too. */
+const LIST_SAMPLERS = `for file in $(grep -ls 'mark[s].sh' /proc/[0-9]*/cmdline); do
+  parent=$(sed -n 's/^PPid:[[:space:]]*//p' "$(dirname "$file")/status" 2>/dev/null)
+  [ -z "$parent" ] || grep -qs 'mark[s].sh' "/proc/$parent/cmdline" || echo "$file"
+done`;
+
 export class OffsetSamplers {
   readonly #bed: Bed;
   readonly #hosts: readonly number[];
@@ -32,7 +38,7 @@ export class OffsetSamplers {
 
   /** The running offset sampler processes. */
   async running(): Promise<readonly string[]> {
-    const found = this.#hosts.map((host) => this.#sh(host, "grep -l 'mark[s].sh' /proc/[0-9]*/cmdline || true"));
+    const found = this.#hosts.map((host) => this.#sh(host, LIST_SAMPLERS));
     return (await Promise.all(found)).flatMap((text) => text.split('\n').filter((line) => line !== ''));
   }
 
