@@ -19,9 +19,7 @@ const OWN_NAMES = '^(.+-[0-9]+|[.]lock)$';
 const RECORD = `${JSON.stringify(record(1))}\n`;
 const cleanups: (() => unknown)[] = [];
 
-afterEach(() => {
-  for (const cleanup of cleanups.splice(0)) cleanup();
-});
+afterEach(() => cleanups.splice(0).forEach((cleanup) => cleanup()));
 
 const mayMount = spawnSync('unshare', ['--mount', 'true']).status === 0 && process.getuid?.() === 0;
 
@@ -270,9 +268,7 @@ describe.each(SHELLS)('%s', (shell) => {
     mkdirSync(join(elsewhere, 'bin'), { recursive: true });
     mkdirSync(join(at.home, '.fams-ops'));
     symlinkSync(elsewhere, at.base);
-    expect(await expectRefused(at, remove(at.base, { of: 'base', names: BASE_DIR_ENTRY_PATTERN }, elsewhere))).toContain(
-      'through a symbolic link',
-    );
+    expect(await expectRefused(at, { ...base(at), real: elsewhere })).toContain('through a symbolic link');
   });
 
   describe('as a non-root user', { tags: ['root'] }, () => {
