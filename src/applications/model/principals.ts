@@ -12,7 +12,7 @@ export const certificateNameOf = (name: string, { address }: Host): ApplicationC
 /** The name of the application that the principal belongs to; undefined for any other principal. */
 export const applicationOfPrincipal = (principal: string): string | undefined => /^CN=app-([^.]+)\.[0-9a-f]{8}$/.exec(principal)?.[1];
 
-/** What any client may do on a cluster without authentication. */
+/** The permissions of any client on a cluster without authentication. */
 const OPEN_ACCESS = { read: [], write: [], manage: ['*'], groups: ['*'], transactions: ['*'] } as const;
 
 export function principalOf({ name, user }: Application, { users }: Cluster, host: Host): KafkaUser {

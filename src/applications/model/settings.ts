@@ -16,7 +16,7 @@ export interface LocalPath {
   readonly path: string;
 }
 
-/** What an application or a submitted job runs. */
+/** The code and dependencies of an application or a submitted job. */
 export interface Program {
   /** `python` and `spark-jar` are Spark applications. */
   readonly kind: 'python' | 'spark-jar' | 'java';

@@ -24,7 +24,7 @@ const stateSchema = z.object({
   state: z.enum(['starting', 'running', 'stopping', 'held']),
   pid: z.number(),
   at: z.string(),
-  /** Of the secrets file on the host when the process started. */
+  /** The hash of the secrets file on the host when the process started. */
   secretsSha256: z.string().exactOptional(),
   cause: z.enum(['unavailable', 'unassigned', 'checkpoint']).exactOptional(),
   reason: z.string().exactOptional(),

@@ -22,7 +22,7 @@ export const secretsTextOf = (variables: Readonly<Record<string, string>>, env: 
 export interface SecretsPlan {
   readonly actions: readonly Action[];
   readonly refusals: readonly AppError[];
-  /** Of the file once the actions have run; undefined if there is none. */
+  /** The hash of the secrets file once the actions have run; undefined if there is none. */
   readonly sha256: string | undefined;
 }
 

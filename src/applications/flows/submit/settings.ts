@@ -15,7 +15,7 @@ export interface JobSettings {
   readonly properties: Values;
   /** Spark properties that must be on no command line. Spark's UI hides them by their names. */
   readonly secretProperties: Values;
-  /** Of the driver. */
+  /** The environment variables of the driver. */
   readonly environment: Values;
   /** By name, for the run directory. */
   readonly texts: Values;
