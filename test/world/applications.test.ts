@@ -35,8 +35,8 @@ interface Machine {
 
 class History {
   readonly machines: readonly Machine[];
-  /** Whether a run has been planned without a host that has a stamp. */
-  isStampLost = false;
+  /** Whether the application was removed while a host with its stamp was unreachable. Declared again, it is a new one. */
+  isForgotten = false;
   private readonly kafka: '4.4.0' | '0.8.2.1';
   private cluster: Cluster;
   private security: CredentialsAndAcls = EMPTY_SECURITY_STATE;
@@ -67,6 +67,8 @@ class History {
     const facts = new Map(reachable.map((machine) => [machine.host.name, this.factsOf(machine)]));
     const cluster = relocateApplications(this.cluster, (host) => facts.has(host));
     const resolved = resolveCluster(cluster, declaredSoftwareVersions(cluster), facts);
+    const isAssigned = this.machines.some((machine) => this.isAssigned(machine));
+    this.isForgotten ||= !isAssigned && this.machines.some(({ stamp, isReachable }) => stamp !== null && !isReachable);
     const assignments: Assignments =
       this.kafka === '4.4.0'
         ? { kind: 'acls', security: this.security }
@@ -130,8 +132,7 @@ class History {
       const { checkpoint } = machine.process;
       const place = checkpoint.startsWith('/home/') ? `${machine.host.name}:${checkpoint}` : checkpoint;
       if (place !== this.state && machine.stamp !== null) continue;
-      // A host that cannot be reached takes its stamp with it. Only the consumer group's offsets then hold a structured query back.
-      if (place !== this.state && this.isStampLost) continue;
+      if (place !== this.state && this.isForgotten) continue;
       expect(this.state ?? place).toBe(place);
       this.state = place;
       machine.stamp = checkpoint;
@@ -166,7 +167,6 @@ describe.each(['4.4.0', '0.8.2.1'] as const)('on Kafka %s', (kafka) => {
       for (const machine of history.machines.slice(1)) if (random.chance(0.25)) machine.isReachable = !machine.isReachable;
       for (const machine of history.machines.filter(({ isReachable }) => isReachable && random.chance(0.15)))
         Object.assign(machine, { process: null, isWorking: false });
-      history.isStampLost ||= history.machines.some(({ stamp, isReachable }) => stamp !== null && !isReachable);
       const isKilled = random.chance(0.4);
       if (history.launch(isKilled ? random.between(0, 4) : Infinity) !== null && !isKilled) expect(history.launch(0)).toEqual([]);
       // The next run starts seconds later at the earliest, which is enough only on Kafka 4.

@@ -1,12 +1,13 @@
 // Plans which host may run each application: by ACLs on Kafka 4, and by a znode on Kafka 0.8.
 import type { CredentialsAndAcls } from '../../model/acls.js';
-import type { HostName } from '../../model/cluster.js';
+import type { Cluster, Host, HostName } from '../../model/cluster.js';
 import type { FactsByHost } from '../../model/facts.js';
 import { actionHead, type Action } from '../../model/plan/action.js';
 import { applicationComponentOf } from '../../model/queries/applications.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { planPrincipalAccess } from '../../plan/users.js';
 import { applicationOfPrincipal, principalOf } from '../model/principals.js';
+import type { Application } from '../model/settings.js';
 import { deployedApplicationsOf, type DeployedApplication } from './deployed.js';
 
 export type Assignments =
@@ -36,6 +37,20 @@ export function planAssignments(resolved: ResolvedCluster, facts: FactsByHost, c
 const principalsOf = (name: string, current: Assignments): readonly string[] =>
   current.kind === 'acls' ? current.security.managedUsers.filter((principal) => applicationOfPrincipal(principal) === name) : [];
 
+export interface AssignedHosts {
+  readonly reachable: readonly HostName[];
+  /** Whether it is assigned to a host that cannot be reached, or is no longer in the inventory. */
+  readonly includesLostHost: boolean;
+}
+
+export function assignedHostsOf(application: Application, cluster: Cluster, facts: FactsByHost, current: Assignments): AssignedHosts {
+  const address = current.kind === 'znodes' ? current.addresses.get(application.name) : undefined;
+  const assigned = address === undefined ? principalsOf(application.name, current) : [address];
+  const idOf = (host: Host): string => (current.kind === 'acls' ? principalOf(application, cluster, host).name : host.address);
+  const reachable = cluster.hosts.filter((host) => facts.has(host.name) && assigned.includes(idOf(host)));
+  return { reachable: reachable.map(({ name }) => name), includesLostHost: assigned.some((id) => !reachable.map(idOf).includes(id)) };
+}
+
 function unassign(name: string, host: HostName, current: Assignments): AssignmentPlan {
   const head = actionHead(host, applicationComponentOf(name), 'application-assign');
   const summary = `${current.kind === 'acls' ? 'delete the ACLs' : 'delete the assignment'} of ${name}`;
@@ -50,7 +65,7 @@ function assign(
 ): AssignmentPlan {
   const { host, component } = placed.instance;
   const { name } = application;
-  const reachable = cluster.hosts.filter((other) => facts.has(other.name));
+  const { includesLostHost } = assignedHostsOf(application, cluster, facts, current);
   const action = {
     ...actionHead(host.name, component, 'application-assign'),
     summary: `assign ${name} to ${host.name} alone`,
@@ -58,17 +73,13 @@ function assign(
   };
   if (current.kind === 'znodes') {
     const previous = current.addresses.get(name);
-    const awaitsLostCopy =
-      previous === undefined ? reachable.length < cluster.hosts.length : !reachable.some(({ address }) => address === previous);
+    const awaitsLostCopy = previous === undefined ? cluster.hosts.some((other) => !facts.has(other.name)) : includesLostHost;
     return { fences: previous === host.address ? [] : [{ ...action, fenced: [], awaitsLostCopy }], grants: [] };
   }
   const own = principalOf(application, cluster, host);
   const fenced = principalsOf(name, current).filter((principal) => principal !== own.name);
-  const awaitsLostCopy = fenced.some(
-    (principal) => !reachable.some((other) => principalOf(application, cluster, other).name === principal),
-  );
   return {
-    fences: fenced.length === 0 ? [] : [{ ...action, fenced, awaitsLostCopy }],
+    fences: fenced.length === 0 ? [] : [{ ...action, fenced, awaitsLostCopy: includesLostHost }],
     grants: planPrincipalAccess(host.name, own, current.security),
   };
 }

@@ -11,7 +11,7 @@ import { startAction } from '../../service-files/actions.js';
 import { changedStartupFiles, restartAction } from '../../service-files/restart.js';
 import { applicationsOf, findApplication } from '../model/settings.js';
 import { textOnHost } from '../model/state.js';
-import { planAssignments, type Assignments } from './assignments.js';
+import { assignedHostsOf, planAssignments, type Assignments } from './assignments.js';
 import { deployedApplicationsOf, type DeployedApplication } from './deployed.js';
 import { versionDigestIn } from './launcher-files.js';
 import { planCheckpointMove, renameWarnings } from './moves.js';
@@ -41,7 +41,8 @@ export function planApplications(
     .filter(({ host }) => host !== undefined)
     .map((deployed) => {
       const secrets = planSecrets(deployed, cluster, env);
-      return { deployed, secrets, move: planCheckpointMove(deployed, cluster, facts), start: planStart(deployed, facts, secrets.sha256) };
+      const move = planCheckpointMove(deployed, cluster, facts, assignedHostsOf(deployed.application, cluster, facts, assignments));
+      return { deployed, secrets, move, start: planStart(deployed, facts, secrets.sha256) };
     });
   const starts = plans.flatMap(({ start }) => start ?? []);
   const starting = plans.flatMap(({ deployed, start }) => (start === null ? [] : [deployed]));
@@ -53,12 +54,13 @@ export function planApplications(
       'Stop the applications that were moved or removed',
       orphans.map((orphan) => stopOrphanAction(orphan, cluster, true)),
     ),
-    stageOf('assign-applications', 'Assign the applications to their hosts', fences),
-    stageOf('application-users', 'Apply the ACLs of the applications', grants),
+    // A stamp precedes the new assignment, because the old assignment may be the only record that a checkpoint has existed.
     stageOf('prepare-applications', 'Prepare the applications', [
       ...plans.flatMap(({ move }) => move.actions),
       ...starting.flatMap(planRetry),
     ]),
+    stageOf('assign-applications', 'Assign the applications to their hosts', fences),
+    stageOf('application-users', 'Apply the ACLs of the applications', grants),
     stageOf('uninstall-applications', 'Uninstall the applications that were moved or removed', planUninstalls(resolved, facts)),
     {
       ...stageOf('start-applications', 'Start the applications', starts),

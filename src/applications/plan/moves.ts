@@ -8,6 +8,7 @@ import { baseDirOf } from '../../service-files/paths.js';
 import { applicationPathsOf } from '../model/paths.js';
 import { resetCommandOf } from '../model/remedies.js';
 import { textOnHost } from '../model/state.js';
+import type { AssignedHosts } from './assignments.js';
 import type { DeployedApplication } from './deployed.js';
 import { applicationNameOf } from '../../model/queries/applications.js';
 import { formatList } from '../../util/text.js';
@@ -29,17 +30,22 @@ const usedCheckpointsOf = (name: string, cluster: Cluster, facts: FactsByHost): 
 
 /**
  * A running application is not moved away from its checkpoint. A stopped one is, because the operator may have copied the checkpoint; its new
- * host then gets the stamp, so that the launcher does not start without it.
+ * host then gets the stamp, so that the launcher does not start without it. A lost host takes its stamp with it, so the application counts as having had a checkpoint there.
  */
 export function planCheckpointMove(
   { application: { name }, placed: { instance }, paths, checkpoint }: DeployedApplication,
   cluster: Cluster,
   facts: FactsByHost,
+  assigned: AssignedHosts,
 ): { readonly actions: readonly Action[]; readonly refusals: readonly AppError[] } {
   const used = usedCheckpointsOf(name, cluster, facts);
   const target = placeOf({ host: instance.host, location: checkpoint }, cluster);
   const left = used.find(
-    (one) => placeOf(one, cluster) !== target && isServiceActive(facts.get(one.host.name)?.services[instance.component]),
+    (one) =>
+      placeOf(one, cluster) !== target &&
+      // A copy on a host that has returned after the application was moved has no claim to the state.
+      [...assigned.reachable, instance.host.name].includes(one.host.name) &&
+      isServiceActive(facts.get(one.host.name)?.services[instance.component]),
   );
   if (left !== undefined) {
     const problem = `The inventory moves the checkpoint of application ${name} from ${placeOf(left, cluster)} to ${target}, which would lose its state.`;
@@ -50,7 +56,8 @@ export function planCheckpointMove(
     ];
     return { actions: [], refusals: refusal('DATA_REFUSED', problem, { where: { file: cluster.file }, todo }) };
   }
-  if (used.length === 0 || used.some((one) => one.host.name === instance.host.name && one.location === checkpoint))
+  const hasHadCheckpoint = used.length > 0 || assigned.includesLostHost;
+  if (!hasHadCheckpoint || used.some((one) => one.host.name === instance.host.name && one.location === checkpoint))
     return { actions: [], refusals: [] };
   const head = actionHead(instance.host.name, instance.component, 'file', paths.stamp);
   const summary = `record that ${name} needs its checkpoint in ${checkpoint}`;

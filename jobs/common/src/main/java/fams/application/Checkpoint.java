@@ -52,7 +52,7 @@ final class Checkpoint {
   synchronized boolean open(String clusterId, boolean hasCommittedOffsets) throws Hold, IOException {
     Properties found = read();
     if (found == null && (hasCommittedOffsets || Files.exists(stamp)))
-      throw problem("is missing, although the application has " + (Files.exists(stamp) ? "had one" : "committed offsets in its consumer group"));
+      throw problem("is missing, although the application has " + (Files.exists(stamp) ? "run before" : "committed offsets in its consumer group"));
     hasContent = storage.names().stream().anyMatch(name -> !name.contains(RECORD));
     if (found != null && !hasContent && Files.exists(stamp) && found.stringPropertyNames().stream().anyMatch(key -> key.startsWith("query.")))
       throw problem("has been emptied");
