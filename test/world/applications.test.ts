@@ -1,5 +1,5 @@
 // Random histories of one application: moves, removals, changes of the storage, lost hosts that return, and runs that are killed.
-// Invariants: two copies never work at once; no copy begins a new checkpoint after one has had content; and a complete run leaves nothing
+// Invariants: two copies never work at once; no copy begins a new checkpoint after one has had content, or goes on with an old one; and a complete run leaves nothing
 // to do. The plan is the real one; the hosts, the launcher and the assignments are modelled here.
 import { describe, expect, it } from 'vitest';
 import { applicationPathsOf } from '../../src/applications/model/paths.js';
@@ -41,8 +41,9 @@ class History {
   private cluster: Cluster;
   private security: CredentialsAndAcls = EMPTY_SECURITY_STATE;
   private znode: string | null = null;
-  /** The place of the checkpoint that has content. */
-  private state: string | null = null;
+  /** The checkpoints with content, by place: the address of their last user, and how often the application had taken one by then. */
+  private readonly checkpoints = new Map<string, { readonly lastUser: string; readonly version: number }>();
+  private version = 0;
 
   constructor(kafka: History['kafka']) {
     this.kafka = kafka;
@@ -120,6 +121,13 @@ class History {
       : this.znode === host.address;
   }
 
+  /** The operator copies the newest checkpoint to the local disk of this host. */
+  copyCheckpointTo({ host }: Machine): void {
+    const newest = [...this.checkpoints].find(([place, { version }]) => version === this.version && place.includes(':'));
+    if (newest === undefined || this.machines.some(({ process }) => process !== null)) return;
+    this.checkpoints.set(newest[0].replace(/^[^:]*/, host.name), newest[1]);
+  }
+
   /** Ends the leases. */
   passTime(): void {
     for (const machine of this.machines) machine.isWorking &&= this.isAssigned(machine);
@@ -131,11 +139,17 @@ class History {
       if (machine.process === null || !this.isAssigned(machine)) continue;
       const { checkpoint } = machine.process;
       const place = checkpoint.startsWith('/home/') ? `${machine.host.name}:${checkpoint}` : checkpoint;
-      if (place !== this.state && machine.stamp !== null) continue;
-      if (place !== this.state && this.isForgotten) continue;
-      expect(this.state ?? place).toBe(place);
-      this.state = place;
-      machine.stamp = checkpoint;
+      const found = this.checkpoints.get(place);
+      if (found === undefined && machine.stamp !== null) continue;
+      const [, start, moved] = machine.stamp?.split('\n') ?? [];
+      if (moved !== undefined && start !== 'lost' && start !== String(found?.version)) continue;
+      // Nothing tells how old a copy from a lost host is, so the operator who has put it there is trusted.
+      if (moved !== undefined && start === 'lost' && (found?.lastUser === machine.host.address || found?.version !== this.version))
+        continue;
+      if ((found?.version ?? 0) !== this.version && this.isForgotten) continue;
+      expect(found?.version ?? 0).toBe(this.version);
+      this.checkpoints.set(place, { lastUser: machine.host.address, version: (this.version += 1) });
+      machine.stamp = `${checkpoint}\n${this.version}`;
       machine.isWorking = true;
     }
     expect(this.machines.filter(({ isWorking }) => isWorking).length).toBeLessThanOrEqual(1);
@@ -167,6 +181,7 @@ describe.each(['4.4.0', '0.8.2.1'] as const)('on Kafka %s', (kafka) => {
       for (const machine of history.machines.slice(1)) if (random.chance(0.25)) machine.isReachable = !machine.isReachable;
       for (const machine of history.machines.filter(({ isReachable }) => isReachable && random.chance(0.15)))
         Object.assign(machine, { process: null, isWorking: false });
+      for (const machine of history.machines.filter(() => random.chance(0.3))) history.copyCheckpointTo(machine);
       const isKilled = random.chance(0.4);
       if (history.launch(isKilled ? random.between(0, 4) : Infinity) !== null && !isKilled) expect(history.launch(0)).toEqual([]);
       // The next run starts seconds later at the earliest, which is enough only on Kafka 4.

@@ -23,7 +23,7 @@ export function applicationPathsOf(name: string, cluster: Cluster, host: Host) {
     lastRunVersion: `${run}.current/version.properties`,
     state: `${run}.state`,
     rejected: `${run}.rejected`,
-    /** Exists once the checkpoint has content, and has its location. */
+    /** Exists once the checkpoint has content, and has its location. See Checkpoint.java. */
     stamp: `${run}.checkpoint`,
     resetRequest: `${run}.reset`,
   } as const;

@@ -17,15 +17,23 @@ import { findApplication } from '../model/settings.js';
 interface UsedCheckpoint {
   readonly host: Host;
   readonly location: string;
+  /** The further lines of the stamp; see Checkpoint.java. */
+  readonly start?: string | undefined;
+  readonly isMoved?: boolean;
 }
 
-const placeOf = ({ host, location }: UsedCheckpoint, cluster: Cluster): string =>
-  location.startsWith(`${baseDirOf(cluster, host)}/`) ? `${location} on ${host.name}` : location;
+const isLocal = ({ host, location }: UsedCheckpoint, cluster: Cluster): boolean => location.startsWith(`${baseDirOf(cluster, host)}/`);
+
+const placeOf = (used: UsedCheckpoint, cluster: Cluster): string =>
+  isLocal(used, cluster) ? `${used.location} on ${used.host.name}` : used.location;
 
 const usedCheckpointsOf = (name: string, cluster: Cluster, facts: FactsByHost): readonly UsedCheckpoint[] =>
   cluster.hosts.flatMap((host) => {
-    const location = textOnHost(facts.get(host.name), applicationPathsOf(name, cluster, host).stamp)?.trim();
-    return location === undefined ? [] : [{ host, location }];
+    const [location, start, moved] =
+      textOnHost(facts.get(host.name), applicationPathsOf(name, cluster, host).stamp)
+        ?.trim()
+        .split('\n') ?? [];
+    return location === undefined ? [] : [{ host, location, start, isMoved: moved !== undefined }];
   });
 
 /**
@@ -56,12 +64,30 @@ export function planCheckpointMove(
     ];
     return { actions: [], refusals: refusal('DATA_REFUSED', problem, { where: { file: cluster.file }, todo }) };
   }
-  const hasHadCheckpoint = used.length > 0 || assigned.includesLostHost;
-  if (!hasHadCheckpoint || used.some((one) => one.host.name === instance.host.name && one.location === checkpoint))
+  if (used.length === 0 && !assigned.includesLostHost) return { actions: [], refusals: [] };
+  const own = used.find(({ host }) => host.name === instance.host.name);
+  const start = isLocal({ host: instance.host, location: checkpoint }, cluster) ? lastStartOf(instance.host, used, assigned) : undefined;
+  if (own?.location === checkpoint && (start === undefined || (start === own.start && own.isMoved === true)))
     return { actions: [], refusals: [] };
+  const text = start === undefined ? `${checkpoint}\n` : `${checkpoint}\n${start}\nmoved\n`;
   const head = actionHead(instance.host.name, instance.component, 'file', paths.stamp);
   const summary = `record that ${name} needs its checkpoint in ${checkpoint}`;
-  return { actions: [{ ...head, summary, path: paths.stamp, text: `${checkpoint}\n`, mode: 0o600 }], refusals: [] };
+  return {
+    actions: [{ ...head, summary, path: paths.stamp, text, mode: 0o600 }],
+    refusals: [],
+  };
+}
+
+/**
+ * The start whose checkpoint the target must have a copy of; undefined if the application does not move. After a change of the target's
+ * address it is `lost`, which accepts the checkpoint, because its record has the old address.
+ */
+function lastStartOf(target: Host, used: readonly UsedCheckpoint[], { reachable, includesLostHost }: AssignedHosts): string | undefined {
+  if (reachable.includes(target.name)) return undefined;
+  if (includesLostHost) return 'lost';
+  const others = used.filter(({ host }) => host.name !== target.name);
+  if (reachable.length === 0) return others[0]?.start;
+  return others.find(({ host }) => reachable.includes(host.name))?.start ?? 'none';
 }
 
 /** A rename looks like a removal and a new application, and the checkpoint does not follow it. */

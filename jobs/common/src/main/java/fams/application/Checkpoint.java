@@ -9,10 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * Guards the checkpoint. A record in its directory names the cluster, the host that uses it, and the queries with the ids of their topics.
  * That a checkpoint has existed is known from a stamp on the host, and from the offsets of the application's consumer group.
+ *
+ * <p>The stamp has the location, and the id of the last start, which is in the record too. `launch` takes that id along to a new host, or
+ * writes `lost` if it cannot read it, and adds the line `moved`.
  */
 final class Checkpoint {
   static final String RECORD = "fams-ops.properties";
@@ -58,12 +62,29 @@ final class Checkpoint {
       throw problem("has been emptied");
     if (found != null && hasContent && !clusterId.equals(found.getProperty("cluster")))
       throw problem("belongs to another Kafka cluster, or to this one before it was built again");
+    if (found != null) requireLatestCopy(found);
     record.clear();
     if (found != null) record.putAll(found);
     Object previous = record.put("host", host);
-    Object previousCluster = record.put("cluster", clusterId);
-    if (!host.equals(previous) || !clusterId.equals(previousCluster)) save();
+    record.put("cluster", clusterId);
+    record.put("start", UUID.randomUUID().toString());
+    // The stamp goes first: one that still says `moved` would refuse the new record.
+    if (Files.exists(stamp)) writeStamp(record.getProperty("start"));
+    save();
     return previous != null && !host.equals(previous);
+  }
+
+  /** A host can have a checkpoint from an earlier stay of the application, or a copy that was made before its last start. */
+  private void requireLatestCopy(Properties found) throws Hold, IOException {
+    String text = LocalFiles.read(stamp);
+    String[] lines = text == null ? new String[0] : text.split("\n");
+    if (lines.length < 3 || !hasContent) return;
+    if (lines[1].equals("lost") ? host.equals(found.getProperty("host")) : !lines[1].equals(found.getProperty("start")))
+      throw problem("is outdated: the application has run on another host since it was written or copied");
+  }
+
+  private void writeStamp(String start) throws IOException {
+    LocalFiles.replace(stamp, location + "\n" + start + "\n", true);
   }
 
   /** Called regularly while the application runs. */
@@ -72,7 +93,7 @@ final class Checkpoint {
     if (found == null) throw problem("has been deleted");
     if (!host.equals(found.getProperty("host"))) throw new Hold(Hold.Cause.UNASSIGNED, found.getProperty("host") + " has taken over the checkpoint");
     if (!hasContent) hasContent = storage.names().stream().anyMatch(name -> !name.contains(RECORD));
-    if (hasContent && !Files.exists(stamp)) LocalFiles.replace(stamp, location + "\n", true);
+    if (hasContent && !Files.exists(stamp)) writeStamp(found.getProperty("start"));
   }
 
   /** The entries of the record below a prefix, without it. */
