@@ -29,6 +29,7 @@ public final class Launcher {
   private static final long TAKEOVER_MS = 5 * POLL_MS;
   /** A master that has restarted can count cores as granted that no executor has. Only a new registration corrects that. */
   private static final long STARVED_MS = 60_000;
+  private static final long STREAMS_GRACE_MS = 5000;
   private static final long SHUTDOWN_HOOKS_MS = 20_000;
   /** service.sh takes an earlier exit for a JVM that could not start. */
   private static final long MIN_UPTIME_MS = 4000;
@@ -90,6 +91,7 @@ public final class Launcher {
         SparkProgram.run(settings);
       } else {
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> onThreadFailure(failure));
+        StreamsWatch.start(STREAMS_GRACE_MS, () -> fail("its Kafka Streams client has shut down, usually after an exception in a stream thread", ""));
         JavaProgram.run(settings);
       }
     } catch (Throwable failure) {
