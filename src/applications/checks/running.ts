@@ -5,7 +5,7 @@ import { ANY_APPLICATION } from '../../model/queries/applications.js';
 import { ageByHostClockMs } from '../../streaming/index.js';
 import { formatSecondsOrMinutes } from '../../model/queries/transactions.js';
 import { formatList, pluralize } from '../../util/text.js';
-import { checkpointRemedy, REASSIGN_REMEDY } from '../model/remedies.js';
+import { checkpointRemedy, deletedRecordsRemedy, REASSIGN_REMEDY } from '../model/remedies.js';
 import type { ApplicationState, QueryState } from '../model/state.js';
 import { deployedApplicationsOf, type DeployedApplication } from '../plan/deployed.js';
 
@@ -55,7 +55,9 @@ function judgeService(one: Observed, limits: typeof STATE_LIMITS): Finding | nul
   const uptimeMs = service.startedAt === null ? 0 : ageByHostClockMs(service.startedAt, host);
   const isLooping = service.restarts >= limits.crashLoopRestarts && uptimeMs < limits.steadySeconds * 1000 && !hasCommitted(state);
   const cause = service.lastExit ?? service.failure ?? 'its supervisor is about to start it';
-  const fix = remedy`Check ${ops.logs(component)}, fix the cause, then run ${conditional(ops.launch)}.`;
+  const fix =
+    deletedRecordsRemedy(application.name, cause) ??
+    remedy`Check ${ops.logs(component)}, fix the cause, then run ${conditional(ops.launch)}.`;
   if (state?.state === 'held') return null;
   if (isLooping || service.state === 'failed' || service.isRetrying === true)
     return crit(target, 'crashing', `keeps crashing (${pluralize(service.restarts, 'restart')}): ${cause}`, fix);

@@ -6,7 +6,7 @@ import { ANY_APPLICATION, applicationNameOf, type ApplicationComponent } from '.
 import { placedInstancesOf } from '../../model/queries/instances.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { applicationChecks } from '../checks/running.js';
-import { checkpointRemedy, REASSIGN_REMEDY } from '../model/remedies.js';
+import { checkpointRemedy, deletedRecordsRemedy, REASSIGN_REMEDY } from '../model/remedies.js';
 import type { Failure } from '../model/state.js';
 import { readApplicationReport, type ApplicationReport } from './report.js';
 
@@ -37,7 +37,10 @@ export function applicationFailedError(name: string, host: HostName, what: strin
   const shown = details.startsWith('Traceback') ? lines.slice(-MAX_DETAIL_LINES) : lines.slice(0, MAX_DETAIL_LINES);
   return new AppError('SERVICE_FAILED', [`Application ${name} ${what}: ${summary}`, ...shown].join('\n'), {
     where: { host },
-    todo: ['Fix the cause, then run "fams-ops launch".', `See the full log with "fams-ops logs ${name}".`],
+    todo: [
+      deletedRecordsRemedy(name, summary + details)?.fix ?? 'Fix the cause, then run "fams-ops launch".',
+      `See the full log with "fams-ops logs ${name}".`,
+    ],
   });
 }
 

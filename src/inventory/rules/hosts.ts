@@ -132,7 +132,11 @@ function checkRoleDependencies({ cluster, specs, problems, hostsValid }: Invento
   if (!hostsValid) return;
   for (const [i, { roles, byDefault }] of cluster.hosts.entries())
     if (roles.length === 0 && byDefault !== true)
-      problems.error(['hosts', i, 'roles'], 'is an empty list', 'Add at least one entry, or run an application here.');
+      problems.error(
+        ['hosts', i, 'roles'],
+        'is an empty list',
+        'Add at least one entry, or run an application here. To retire the host, run "fams-ops destroy --limit HOST" with the previous inventory, then remove the host.',
+      );
   const has = (name: ComponentName): boolean => cluster.hosts.some((host) => host.roles.includes(name));
   for (const { name, needs } of specs.filter((spec) => has(spec.name)))
     for (const need of needs.filter((role) => !has(role)))

@@ -119,7 +119,7 @@ function judgeTopic(
     const knownLag = partitions.every((partition) => lagOf(partition) !== null) ? total : null;
     const message = `records were deleted before the group read them in ${pluralize(truncated.length, 'partition')} (${formatPartitions(truncated)})`;
     const fix = `Increase retention.ms or retention.bytes for ${topic} in the inventory, and let the consumers catch up.`;
-    if (active === true) return crit(target, knownLag, message, fix);
+    if (active === true) return crit(target, knownLag, message, hasMembers(group) ? fix : remedy`${fix} ${deleteHint}`);
     return warn(target, knownLag, `${message}; the group has no active consumers`, remedy`Start the consumers of ${name}. ${deleteHint}`);
   }
   if (stall?.status === 'warn') {

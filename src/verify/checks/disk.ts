@@ -27,6 +27,7 @@ import { isInternalName } from '../../plan/disks/protected-topics.js';
 import { groupBy, sumOf } from '../../util/collections.js';
 import { diskUsageSource, type DiskUsage } from '../disk-usage.js';
 import { rebalanceMakesRoom, retiringDiskRemedy, retiringDisksOf, withRebalanceRemedy } from './disk-balance.js';
+import { applicationDisks } from './application-disks.js';
 
 export const hostDisk = check({
   id: 'host.disk',
@@ -61,6 +62,7 @@ export const hostDisk = check({
           const isUneven = finding.status !== 'ok' && rebalanceMakesRoom(disk, all, used, resolved);
           return isUneven ? { ...finding, ...withRebalanceRemedy(disk, finding) } : finding;
         }),
+        ...applicationDisks(cluster, host, placed, disks.get(name) ?? []),
         ...(retiring.get(name) ?? []).map((disk) => {
           const finding = judgeDisk(cluster, disk, undefined, []);
           return finding.status === 'ok' ? finding : { ...finding, ...retiringDiskRemedy(disk) };
