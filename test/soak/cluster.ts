@@ -1,5 +1,6 @@
 // The cluster of a soak without a standby: four hosts, listener certificates from a company CA, and a backup.
 import { join } from 'node:path';
+import { writeScript } from './application/application.js';
 import { ALL_HOSTS, inventoryText, KEY_PASSPHRASE_ENV, type DesiredState } from './inventory.js';
 import { ListenerCertificates } from './listener-certificates.js';
 import { Pipeline } from './pipeline/pipeline.js';
@@ -27,6 +28,7 @@ export class SoakCluster extends Site {
   }
 
   writeInventory(state: DesiredState): Promise<void> {
+    if (state.application !== null) writeScript(this, state.application);
     return this.writeInventoryText(inventoryText(state, this.bed.address));
   }
 }

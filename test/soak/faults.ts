@@ -17,6 +17,8 @@ export const SERVICE_PATTERNS = {
   broker: '/*java * kafka.Kafka */server.properties*',
   controller: '/*java * kafka.Kafka */controller.properties*',
   worker: '/*java * fams.connect.Worker *',
+  application: '/*java * fams.application.Launcher *',
+  'Python driver': '*python3 */driver.py *',
 } as const;
 
 type Service = keyof typeof SERVICE_PATTERNS;

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { damageFiles } from '../support/faults/files.js';
 import { corruptReplica } from '../support/faults/replica.js';
 import { waitUntil } from '../support/runner/wait-until.js';
+import { isAboutApplication } from './application/inventory.js';
 import { describeResult } from './cli.js';
 import type { SoakCluster } from './cluster.js';
 import { SERVICE_PATTERNS, signal } from './faults.js';
@@ -42,8 +43,9 @@ const fullDisks: Operation = (state, random, step) => {
   };
   const lowerRetention: Command = {
     ...provision({ ...state, spareRetentionMs: 1000 }, REPAIR_LINES, '--yes'),
-    // The other file still leaves too little space for host.disk to pass.
-    isDone: ({ code, error, findings }) => code !== null && error === null && findings.every(({ id }) => id === 'host.disk'),
+    // The other file still leaves too little space for host.disk to pass, and for the application to work.
+    isDone: ({ code, error, findings }) =>
+      code !== null && error === null && findings.every((finding) => finding.id === 'host.disk' || isAboutApplication(finding)),
   };
   const repair: Command = { ...(deletes ? deleteTopic(next, state.spareTopic) : lowerRetention), lines: REPAIR_LINES, prepare: fill };
   const drain = async ({ bed }: SoakCluster): Promise<void> => {

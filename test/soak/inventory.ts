@@ -1,5 +1,6 @@
 // The part of the inventory that operations change, and the inventory file that results from it.
 import { stringify } from 'yaml';
+import { APPLICATION_USER, applicationEntry, TOTALS_TOPIC, type DesiredApplication } from './application/inventory.js';
 import { PIPELINE_TOPICS, PIPELINE_USERS, pipelineSection, SOURCE_RELEASES } from './pipeline/inventory.js';
 
 /** A cluster that is created with the older release is never finalized, so it can always roll back. */
@@ -25,6 +26,8 @@ export interface DesiredState {
   /** Two workers that run the pipeline. */
   readonly hasConnect: boolean;
   readonly sourceRelease: (typeof SOURCE_RELEASES)[number];
+  /** Null without --applications. */
+  readonly application: DesiredApplication | null;
   readonly brokerIoThreads: number;
   readonly controllerHeapMb: number;
   readonly partitions: number;
@@ -43,6 +46,7 @@ export const initialState = (release: DesiredState['release'], hasExtraBroker: b
   hasExtraBroker,
   hasConnect,
   sourceRelease: SOURCE_RELEASES[0],
+  application: null,
   brokerIoThreads: 2,
   controllerHeapMb: 128,
   partitions: 4,
@@ -82,6 +86,7 @@ export function inventoryText(state: DesiredState, address: (host: number) => st
     ssh: { passwordEnv: SSH_PASSWORD_ENV },
     hosts: hostsOf(state).map((host) => ({ address: address(host), roles: rolesOf(host, state) })),
     ...(state.hasConnect && { connect: pipelineSection(state.sourceRelease) }),
+    ...(state.application !== null && { applications: [applicationEntry(address(state.application.host), TOPIC)] }),
     tls: {
       certificate: 'pki/kafka.crt',
       key: 'pki/kafka.key',
@@ -100,12 +105,14 @@ export function inventoryText(state: DesiredState, address: (host: number) => st
       { name: state.spareTopic, partitions: 1, config: { 'retention.ms': state.spareRetentionMs } },
       ...(state.credential === null ? [] : [{ name: MOVING_TOPIC, partitions: 1 }]),
       ...(state.hasConnect ? PIPELINE_TOPICS : []),
+      ...(state.application === null ? [] : [{ name: TOTALS_TOPIC, partitions: 1 }]),
     ],
     users: [
       { name: USER, write: [TOPIC], read: [`${TOPIC}*`] },
       { name: state.spareUser, read: [state.spareTopic], quota: { consume: '1MB' } },
       ...(state.credential === null ? [] : [{ name: MOVING_USER, write: [MOVING_TOPIC], ...credentialKeys(state)[state.credential] }]),
       ...(state.hasConnect ? PIPELINE_USERS : []),
+      ...(state.application === null ? [] : [{ name: APPLICATION_USER, read: [TOPIC], write: [TOTALS_TOPIC] }]),
     ],
     verify: VERIFY_LIMITS,
   };

@@ -7,7 +7,14 @@ import { bedAvailable } from '../support/bed/bed.js';
 import { describeAnomaly } from './checker.js';
 import { checkAfterLoss } from './lose-records.js';
 import { describeStep, type SoakRun } from './run.js';
-import { FAULT_NAMES, OPERATION_NAMES, PIPELINE_FAULT_NAMES, PIPELINE_OPERATION_NAMES, scheduleOf } from './schedule.js';
+import {
+  APPLICATION_OPERATION_NAMES,
+  FAULT_NAMES,
+  OPERATION_NAMES,
+  PIPELINE_FAULT_NAMES,
+  PIPELINE_OPERATION_NAMES,
+  scheduleOf,
+} from './schedule.js';
 import { Soak } from './soak.js';
 import { PAIR_OPERATION_NAMES, pairStepsOf } from './standby/schedule.js';
 import { PairSoak } from './standby/soak.js';
@@ -17,6 +24,7 @@ const HELP = `npm run soak -- [--seed N] [--minutes M]   runs random operations 
   --operations NAME,...   only these of: ${OPERATION_NAMES.join(', ')}
   --faults NAME,...       only these of: ${FAULT_NAMES.join(', ')}
   --connect               also copies a PostgreSQL table with Kafka Connect, and adds the operations ${PIPELINE_OPERATION_NAMES.join(', ')} and the faults ${PIPELINE_FAULT_NAMES.join(', ')}
+  --applications          also runs a PySpark application, and adds the operations ${APPLICATION_OPERATION_NAMES.join(', ')}; not with --connect
   --standby               runs a primary and its standby instead, with these operations: ${PAIR_OPERATION_NAMES.join(', ')}
   --lose-records          then destroys records, to show that the checker fails
   --list                  prints the steps without running them`;
@@ -39,12 +47,15 @@ const clusterSchema = commonSchema.extend({
   operations: namesFrom(OPERATION_NAMES),
   'lose-records': z.boolean().default(false),
   connect: z.boolean().default(false),
+  applications: z.literal(false, '--applications cannot be combined with --connect').default(false),
 });
 const CONNECT_OPERATION_NAMES = [...OPERATION_NAMES, ...PIPELINE_OPERATION_NAMES];
 const CONNECT_FAULT_NAMES = [...FAULT_NAMES, ...PIPELINE_FAULT_NAMES];
 const connectSchema = clusterSchema.extend({ operations: namesFrom(CONNECT_OPERATION_NAMES), faults: namesFrom(CONNECT_FAULT_NAMES) });
+const WITH_APPLICATION_NAMES = [...OPERATION_NAMES, ...APPLICATION_OPERATION_NAMES];
+const applicationsSchema = clusterSchema.extend({ applications: z.literal(true), operations: namesFrom(WITH_APPLICATION_NAMES) });
 const pairSchema = commonSchema.extend({ standby: z.literal(true), operations: namesFrom(PAIR_OPERATION_NAMES) }).strict();
-type Options = z.infer<typeof connectSchema> | z.infer<typeof pairSchema>;
+type Options = z.infer<typeof connectSchema | typeof applicationsSchema | typeof pairSchema>;
 
 function parseOptions(): Options | string {
   const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const;
@@ -57,17 +68,27 @@ function parseOptions(): Options | string {
         operations: text,
         faults: text,
         connect: flag,
+        applications: flag,
         standby: flag,
         'lose-records': flag,
         list: flag,
         help: flag,
       },
     });
-    const schema = values.standby === true ? pairSchema : values.connect === true ? connectSchema : clusterSchema;
+    const singleSchema = values.connect === true ? connectSchema : values.applications === true ? applicationsSchema : clusterSchema;
+    const schema = values.standby === true ? pairSchema : singleSchema;
     return schema.parse({ operations: undefined, faults: undefined, ...values });
   } catch (error) {
     return error instanceof z.ZodError ? z.prettifyError(error) : String(error);
   }
+}
+
+/** The flag that selects the kind of run, and its default operations and faults. */
+function modeOf(options: Options): { readonly flag: string; readonly operations: readonly string[]; readonly faults: readonly string[] } {
+  if (options.standby) return { flag: ' --standby', operations: PAIR_OPERATION_NAMES, faults: FAULT_NAMES };
+  if (options.connect) return { flag: ' --connect', operations: CONNECT_OPERATION_NAMES, faults: CONNECT_FAULT_NAMES };
+  if (options.applications) return { flag: ' --applications', operations: WITH_APPLICATION_NAMES, faults: FAULT_NAMES };
+  return { flag: '', operations: OPERATION_NAMES, faults: FAULT_NAMES };
 }
 
 function tally(names: readonly string[]): string {
@@ -108,15 +129,8 @@ async function soakOnce(options: Options): Promise<boolean> {
   else {
     const only = (flag: string, chosen: readonly string[], all: readonly string[]): string =>
       chosen.join() === all.join() ? '' : ` --${flag} ${chosen.join()}`;
-    const hasConnect = !options.standby && options.connect;
-    const filters =
-      only(
-        'operations',
-        options.operations,
-        options.standby ? PAIR_OPERATION_NAMES : hasConnect ? CONNECT_OPERATION_NAMES : OPERATION_NAMES,
-      ) +
-      only('faults', options.faults, hasConnect ? CONNECT_FAULT_NAMES : FAULT_NAMES) +
-      (options.standby ? ' --standby' : options.connect ? ' --connect' : '');
+    const { flag, operations, faults } = modeOf(options);
+    const filters = only('operations', options.operations, operations) + only('faults', options.faults, faults) + flag;
     print(
       `Logs: ${reportDir}\nRepeat: npm run soak -- --seed ${options.seed} --minutes ${2 * options.minutes} --steps ${soak.history.length}${filters}`,
     );

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { BASE } from '../support/faults/faults.js';
 import type { Random } from '../world/random.js';
+import { isAboutApplication } from './application/inventory.js';
 import type { CommandResult } from './cli.js';
 import type { SoakCluster } from './cluster.js';
 import { changeCredential, expectCredentialWorks } from './credentials.js';
@@ -35,6 +36,7 @@ export type Operation = (state: DesiredState, random: Random, step: number) => P
 const ROLLING_RESTART_LINES = 30;
 const REASSIGNMENT_LINES = 18;
 const RENEWAL_LINES = 5;
+const LAUNCH_LINES = 8;
 /** Several throttled batches, so that a fault can strike between and during them. */
 const SMALL_BATCHES = ['--batch', '4MB', '--throttle', '2MB', '--pause-above', '5000'];
 
@@ -43,6 +45,8 @@ export const provision = (state: DesiredState, lines: number, ...flags: readonly
   state,
   lines,
 });
+export const launch = (state: DesiredState): Command => ({ args: () => ['launch'], state, lines: LAUNCH_LINES });
+const launchIfDeclared = (state: DesiredState): readonly Command[] => (state.application === null ? [] : [launch(state)]);
 const rebalance = (state: DesiredState): Command => ({ args: () => ['rebalance', ...SMALL_BATCHES], state, lines: REASSIGNMENT_LINES });
 
 const changeConfig: Operation = (state, random) =>
@@ -66,7 +70,7 @@ const changeRelease: Operation = (state) => {
     }
   };
   const title = `${next.release === newer ? 'upgrade' : 'roll back'} to ${next.release}`;
-  return { title, commands: [{ ...provision(next, ROLLING_RESTART_LINES), confirm }] };
+  return { title, commands: [{ ...provision(next, ROLLING_RESTART_LINES), confirm }, ...launchIfDeclared(next)] };
 };
 
 const renewal = (state: DesiredState, lines: number): Command => ({
@@ -104,12 +108,23 @@ const rotateCa: Operation = (state) => {
     }
     await expectCredentialWorks(cluster, state);
   };
-  return { title: 'rotate the CA', commands: [{ ...provision(state, 2 * ROLLING_RESTART_LINES, '--new-certificates'), prepare, confirm }] };
+  const title = 'rotate the CA';
+  const rotate: Command = { ...provision(state, 2 * ROLLING_RESTART_LINES, '--new-certificates'), prepare };
+  if (state.application === null) return { title, commands: [{ ...rotate, confirm }] };
+  const reissue: Command = {
+    ...launch(state),
+    // host.config warns that the nodes trust the old CA, until the next `provision` drops it.
+    isDone: ({ code, error, findings }) =>
+      code === 0 ||
+      (code === 3 && error === null && findings.every((finding) => finding.id === 'host.config' && !isAboutApplication(finding))),
+  };
+  const dropOldCa: Command = { ...provision(state, ROLLING_RESTART_LINES), confirm };
+  return { title, commands: [{ ...rotate, lines: ROLLING_RESTART_LINES }, reissue, dropOldCa] };
 };
 
 const addOrDrainBroker: Operation = (state) => {
   const next = { ...state, hasExtraBroker: !state.hasExtraBroker };
-  if (next.hasExtraBroker) return { title: 'add a broker', commands: [provision(next, 12), rebalance(next)] };
+  if (next.hasExtraBroker) return { title: 'add a broker', commands: [provision(next, 12), ...launchIfDeclared(next), rebalance(next)] };
   const drain: Command = { args: ({ bed }) => ['drain', bed.address(EXTRA_HOST), ...SMALL_BATCHES], state, lines: REASSIGNMENT_LINES };
   const destroy: Command = {
     args: ({ bed }) => ['destroy', '--confirm', 'fams', '--data', '--limit', bed.address(EXTRA_HOST)],
@@ -117,9 +132,9 @@ const addOrDrainBroker: Operation = (state) => {
     lines: 10,
     prepare: (cluster) => cluster.saveLogs(EXTRA_HOST),
   };
-  // The workers' config lists the brokers.
+  // The configs of the workers and the application list the brokers.
   const workers = state.hasConnect ? [provision(next, 8)] : [];
-  return { title: 'drain and remove a broker', commands: [drain, destroy, ...workers], finalState: next };
+  return { title: 'drain and remove a broker', commands: [drain, destroy, ...workers, ...launchIfDeclared(next)], finalState: next };
 };
 
 /** Draining a broker that stays in the inventory leaves `rebalance` work to do. */
@@ -131,7 +146,9 @@ const rebalanceBrokers: Operation = (state, random) => {
 };
 
 const replaceHost: Operation = (state, random) => {
-  const host = random.pick(hostsOf(state));
+  // The application's checkpoint would be lost with its host.
+  const [first = EXTRA_HOST, ...rest] = hostsOf(state).filter((one) => one !== state.application?.host);
+  const host = random.pick([first, ...rest]);
   const prepare = (cluster: SoakCluster): Promise<void> => cluster.loseHost(host);
   const confirm = (cluster: SoakCluster): Promise<void> => expectCredentialWorks(cluster, state);
   return {

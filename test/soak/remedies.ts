@@ -1,5 +1,6 @@
 // Selects and runs the remedies that a failed command has printed.
 import type { RemedyCommand } from '../../src/model/check.js';
+import { isAboutApplication } from './application/inventory.js';
 import { describeResult, type CommandResult } from './cli.js';
 import type { Site } from './site.js';
 
@@ -15,8 +16,8 @@ export function remediesOf({ error, findings }: CommandResult): readonly RemedyC
     effect: 'restarts',
     conditional: true,
   }));
-  // A mirror must resume by itself.
-  const ofCluster = findings.filter(({ id }) => !id.startsWith('mirror.'));
+  // A mirror and an application must resume by themselves.
+  const ofCluster = findings.filter((finding) => !finding.id.startsWith('mirror.') && !isAboutApplication(finding));
   return [...ofCluster.flatMap(({ commands }) => commands), ...quoted].filter(
     ({ argv, host, effect }) =>
       (effect === 'changes' || effect === 'restarts') &&

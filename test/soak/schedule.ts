@@ -1,5 +1,7 @@
 // The endless sequence of steps for a seed. It does not depend on anything that happens during the run.
 import { Random } from '../world/random.js';
+import { APPLICATION_HOSTS } from './application/inventory.js';
+import { APPLICATION_OPERATIONS } from './application/steps.js';
 import { FAULTS, type FaultTarget, type PlannedFault } from './faults.js';
 import { INCIDENTS } from './incidents.js';
 import { ALL_HOSTS, EXTRA_HOST, hostsOf, initialState, RELEASES, WORKER_HOSTS, type DesiredState } from './inventory.js';
@@ -8,7 +10,7 @@ import { PIPELINE_FAULTS, PIPELINE_OPERATIONS } from './pipeline/steps.js';
 
 const MAX_DELAY_MS = 2000;
 
-const ALL_OPERATIONS = { ...OPERATIONS, ...INCIDENTS, ...PIPELINE_OPERATIONS };
+const ALL_OPERATIONS = { ...OPERATIONS, ...INCIDENTS, ...PIPELINE_OPERATIONS, ...APPLICATION_OPERATIONS };
 const ALL_FAULTS = { ...FAULTS, ...PIPELINE_FAULTS };
 
 export type OperationName = keyof typeof ALL_OPERATIONS;
@@ -22,12 +24,14 @@ export const OPERATION_NAMES = namesOf({ ...OPERATIONS, ...INCIDENTS });
 export const FAULT_NAMES = namesOf(FAULTS);
 export const PIPELINE_OPERATION_NAMES = namesOf(PIPELINE_OPERATIONS);
 export const PIPELINE_FAULT_NAMES = namesOf(PIPELINE_FAULTS);
+export const APPLICATION_OPERATION_NAMES = namesOf(APPLICATION_OPERATIONS);
 
 export interface ScheduleOptions {
   readonly seed: number;
   readonly operations: readonly OperationName[];
   readonly faults: readonly AnyFaultName[];
   readonly connect?: boolean;
+  readonly applications?: boolean;
 }
 
 /** The fault strikes `delayMs` after progress line number `line` of command number `command`. */
@@ -53,11 +57,13 @@ export interface Schedule {
 
 export function scheduleOf(options: ScheduleOptions): Schedule {
   const random = new Random(options.seed);
-  const initial = initialState(
+  const cluster = initialState(
     options.operations.includes('release') ? RELEASES[0] : RELEASES[1],
     random.chance(0.7),
     options.connect ?? false,
   );
+  const application = options.applications === true ? { host: random.pick(APPLICATION_HOSTS), version: 0, isBroken: false } : null;
+  const initial = { ...cluster, application };
   return { initial, steps: stepsFrom(initial, random, options) };
 }
 
@@ -69,7 +75,7 @@ function* stepsFrom(initial: DesiredState, random: Random, options: ScheduleOpti
     const [operationName, faultName] = [operationNames.next().value, faultNames.next().value];
     const operation = ALL_OPERATIONS[operationName](state, random, number);
     const { command, line } = pickLine(operation.commands, random);
-    const target = faultTarget(random.pick(hostsOf(command.state)), state);
+    const target = faultTarget(pickHost(command.state, random), state);
     const fault = ALL_FAULTS[faultName]({ ...target, hasCorruptReplica: operationName === 'corrupt-replica' }, random);
     const moment = momentAt(operation.commands.indexOf(command), line, random);
     state = operation.finalState ?? operation.commands.at(-1)?.state ?? state;
@@ -77,14 +83,19 @@ function* stepsFrom(initial: DesiredState, random: Random, options: ScheduleOpti
   }
 }
 
-const faultTarget = (host: number, { hasConnect }: DesiredState): FaultTarget => ({
+/** More than half of the faults target the application's host, so that a short run tests it. */
+const pickHost = (state: DesiredState, random: Random): number =>
+  state.application !== null && random.chance(0.5) ? state.application.host : random.pick(hostsOf(state));
+
+function servicesOf(host: number, { hasConnect, application }: DesiredState): FaultTarget['services'] {
+  if (host === EXTRA_HOST) return ['broker'];
+  if (host === application?.host) return ['application', 'Python driver', 'broker', 'controller'];
+  return hasConnect && WORKER_HOSTS.includes(host) ? ['worker', 'broker', 'controller'] : ['broker', 'controller'];
+}
+
+const faultTarget = (host: number, state: DesiredState): FaultTarget => ({
   host,
-  services:
-    host === EXTRA_HOST
-      ? ['broker']
-      : hasConnect && WORKER_HOSTS.includes(host)
-        ? ['worker', 'broker', 'controller']
-        : ['broker', 'controller'],
+  services: servicesOf(host, state),
   clusterHosts: ALL_HOSTS,
   peerHosts: [],
 });

@@ -69,7 +69,7 @@ export class Site implements SoakBed {
     this.fams.env = { ...this.fams.env, [variable]: value };
   }
 
-  /** For Connect and its plugin, which only the inventory names. */
+  /** For Connect, its plugin and Spark, which only the inventory names. */
   downloadSoftware(): Promise<void> {
     return downloadSoftware(this.fams);
   }

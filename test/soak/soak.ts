@@ -1,5 +1,6 @@
 // The soak of one cluster: provisions the cluster, starts the clients, runs steps, and checks the outcome.
 import { join } from 'node:path';
+import { checkTotals, expectNewTotals, installPython } from './application/application.js';
 import { checkHistory, checkRestore, describeAnomaly } from './checker.js';
 import { hasSucceeded } from './cli.js';
 import { Clients, readLog } from './clients.js';
@@ -56,12 +57,20 @@ export class Soak extends SoakRun<Step> {
       await cluster.downloadSoftware();
       await cluster.pipeline.createDatabases();
     }
+    if (state.application !== null) {
+      await cluster.downloadSoftware();
+      await installPython(cluster, state.application.host);
+    }
     await this.convergence.repeat(['provision']);
     await this.runCommand(issuePassword(state, USER), null);
     await cluster.learnKeys(hostsOf(state));
     this.startedClients = await Clients.start(cluster);
     await this.clients.expectProgress(state.partitions);
     if (state.hasConnect) await cluster.pipeline.start((line) => this.log(`  ${line}`));
+    if (state.application !== null) {
+      await this.convergence.repeat(['launch']);
+      await expectNewTotals(cluster, state.application, state.partitions);
+    }
     // Every later backup must then continue this one, across all operations in between.
     await cluster.cli.succeed('backup', cluster.backupDir);
   }
@@ -83,6 +92,8 @@ export class Soak extends SoakRun<Step> {
     const pipelineProblems = this.state.hasConnect ? await this.cluster.pipeline.check() : [];
     await this.clients.stop();
     const log = await readLog(this.cluster, TOPIC);
+    const wrongTotals = this.state.application === null ? [] : await checkTotals(this.cluster, log);
+    if (this.state.application !== null) this.log(`totals: ${wrongTotals.length === 0 ? 'equal to' : 'different from'} those of the log`);
     await cli.succeed('backup', backupDir);
     await cli.succeed('restore', backupDir, '--topics', TOPIC, '--as', RESTORED_TOPIC, '--yes');
     const restored = await readLog(this.cluster, RESTORED_TOPIC);
@@ -92,7 +103,7 @@ export class Soak extends SoakRun<Step> {
     const counts = `${this.clients.count('acknowledged')} acknowledged, ${this.clients.count('consumed')} consumed`;
     this.log(`records: ${counts}, ${log.length} in the log, ${restored.length} restored; searched ${files} files for secrets`);
     const anomalies = [...checkHistory(this.clients.events, log), ...checkRestore(log, restored)];
-    return [...anomalies.map(describeAnomaly), ...pipelineProblems, ...leaks];
+    return [...anomalies.map(describeAnomaly), ...pipelineProblems, ...wrongTotals, ...leaks];
   }
 
   override async stop(): Promise<void> {
@@ -117,6 +128,7 @@ export class Soak extends SoakRun<Step> {
     await this.cluster.certificates.expectServedBy(hostsOf(state));
     await this.clients.expectProgress(state.partitions);
     if (state.hasConnect) await this.cluster.pipeline.expectProgress();
+    if (state.application !== null) await expectNewTotals(this.cluster, state.application, state.partitions);
     await this.cluster.learnKeys(hostsOf(state));
   }
 }
