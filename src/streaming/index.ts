@@ -1,7 +1,7 @@
 // Entry point for the pure Spark and streaming code. See live.ts for the code that connects to hosts.
 export { activeCalculators, totalCalculatorLag } from './calculator/active-calculators.js';
 export { ageByHostClockMs, jobStateOf } from './job-state.js';
-export { countedRangesOf, withCountedRanges, type CountedRange } from './snapshot-text.js';
+export { countedRangesOf, withCountedRanges, type CountedRange } from './hot-list/snapshot-text.js';
 export { driverUiPortRange, sparkAppPortProperties, sparkAppPortRange, sparkDriverUiPort } from './spark/application-ports.js';
 export { sparkAuthJavaAgentFlag, sparkSecretFileOf, uiAllowListFile } from './spark/authentication.js';
 export { UTF8_JVM_OPTIONS } from './spark/encoding.js';

@@ -1,6 +1,6 @@
 import type { ComponentRuntime } from '../../model/component-runtime.js';
 import { readJobState, readJobStates, formatJobStateReply, type JobStateReader, type JobStateReply } from '../live/job-states.js';
-import { querySparkMaster, querySparkMasters, summarizeSparkMasters, type SparkMasterStatusReader } from '../live/spark-masters.js';
+import { querySparkMaster, querySparkMasters, summarizeSparkMasters, type SparkMasterStatusReader } from '../spark/live/masters.js';
 import { calculatorBatch } from './checks/batch.js';
 import { calculatorCounts } from './checks/counts.js';
 import { calculatorLag } from './checks/lag.js';

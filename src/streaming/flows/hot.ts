@@ -1,5 +1,5 @@
 // hot: follows the hot list (the calculator's ranking of the most popular pages), or prints the latest one. Read-only.
-import { formatInvalidHotListCount } from '../hot-list.js';
+import { formatInvalidHotListCount } from '../hot-list/document.js';
 import { AppError, toAppError } from '../../errors/app-error.js';
 import { loadInventory } from '../../inventory/load.js';
 import type { Cluster } from '../../model/cluster.js';

@@ -1,7 +1,7 @@
 // Fuzz tests for the parsers of status pages, state files and documents.
 import fc from 'fast-check';
 import { describe, it } from 'vitest';
-import { parseCalculatorEpoch, parseHotList } from '../../../src/streaming/hot-list.js';
+import { parseCalculatorEpoch, parseHotList } from '../../../src/streaming/hot-list/document.js';
 import { readProperties } from '../../../src/service-files/formats/properties-parser.js';
 import { parseJobState } from '../../../src/streaming/job-state.js';
 import { parseOffsetSamples } from '../../../src/model/queries/offset-samples/ring-parser.js';

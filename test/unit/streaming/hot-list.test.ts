@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { dropStaleHotLists, isNewerHotList, parseCalculatorEpoch, parseHotList } from '../../../src/streaming/hot-list.js';
+import { dropStaleHotLists, isNewerHotList, parseCalculatorEpoch, parseHotList } from '../../../src/streaming/hot-list/document.js';
 import type { HotList } from '../../../src/model/streaming.js';
 
 const NOW = Date.parse('2026-11-23T10:00:03Z');

@@ -1,7 +1,7 @@
 // Reads hot lists in order and without duplicates, across reconnects.
-import { CLOCK_SKEW_TOLERANCE_MS, dropStaleHotLists, parseHotList } from '../../hot-list.js';
-import { fetchHotListRecords } from '../../live/hot-list-topic.js';
-import { readMaxCalculatorEpoch } from '../../live/committed-epoch.js';
+import { CLOCK_SKEW_TOLERANCE_MS, dropStaleHotLists, parseHotList } from '../../hot-list/document.js';
+import { fetchHotListRecords } from '../../hot-list/live/topic.js';
+import { readMaxCalculatorEpoch } from '../../hot-list/live/committed-epoch.js';
 import { AppError } from '../../../errors/app-error.js';
 import type { Cluster } from '../../../model/cluster.js';
 import type { HotList } from '../../../model/streaming.js';

@@ -1,5 +1,5 @@
 import type { ComponentRuntime } from '../../../model/component-runtime.js';
-import { querySparkMaster, querySparkMasters, summarizeSparkMasters, type SparkMasterStatusReader } from '../../live/spark-masters.js';
+import { querySparkMaster, querySparkMasters, summarizeSparkMasters, type SparkMasterStatusReader } from '../live/masters.js';
 import { SPARK_MASTER } from '../paths.js';
 import { sparkApplication } from './checks/application.js';
 import { sparkCores } from './checks/cores.js';

@@ -1,5 +1,5 @@
 import type { ComponentRuntime } from '../../../model/component-runtime.js';
-import { querySparkMaster, querySparkMasters, summarizeSparkMasters, type SparkMasterStatusReader } from '../../live/spark-masters.js';
+import { querySparkMaster, querySparkMasters, summarizeSparkMasters, type SparkMasterStatusReader } from '../live/masters.js';
 import { SPARK_WORKER } from '../paths.js';
 import { sparkExecutors } from './checks/executors.js';
 import { sparkJavaOptions } from './checks/java-options.js';

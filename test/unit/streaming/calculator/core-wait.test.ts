@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, it } from 'vitest';
 import { SparkCoreWaitTimeout } from '../../../../src/streaming/calculator/live.js';
-import { querySparkMaster } from '../../../../src/streaming/live/spark-masters.js';
+import { querySparkMaster } from '../../../../src/streaming/spark/live/masters.js';
 import { openTcp } from '../../../../src/hosts/tcp.js';
 import type { LiveCluster } from '../../../../src/model/live.js';
 import { STANDBY, streamingCluster } from '../../../support/fixtures/evidence-streaming.js';

@@ -11,7 +11,7 @@ import { coreUsageOf, activeMasterOf } from '../../master-status.js';
 import { coresOfApp } from '../../executors.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../paths.js';
 import { noSparkMasterFinding } from './no-active-master.js';
-import { sparkMasterStatusSource } from '../../../live/spark-masters.js';
+import { sparkMasterStatusSource } from '../../live/masters.js';
 
 export const sparkApplication = check({
   id: 'spark.application',

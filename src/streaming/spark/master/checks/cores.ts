@@ -8,7 +8,7 @@ import { instancesOf } from '../../../../model/queries/instances.js';
 import { coreUsageOf, activeMasterOf } from '../../master-status.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../paths.js';
 import { noSparkMasterFinding } from './no-active-master.js';
-import { sparkMasterStatusSource } from '../../../live/spark-masters.js';
+import { sparkMasterStatusSource } from '../../live/masters.js';
 
 export const sparkCores = check({
   id: 'spark.cores',

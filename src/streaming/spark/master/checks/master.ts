@@ -6,7 +6,7 @@ import type { SparkMasterStatus } from '../../../../model/streaming.js';
 import { formatList } from '../../../../util/text.js';
 import { instanceEndpoint } from '../../../../model/queries/instances.js';
 import { SPARK_MASTER } from '../../paths.js';
-import { sparkMasterStatusSource } from '../../../live/spark-masters.js';
+import { sparkMasterStatusSource } from '../../live/masters.js';
 
 export const sparkMaster = check({
   id: 'spark.master',

@@ -6,7 +6,7 @@ import { instancesOf, instanceEndpoint } from '../../../../model/queries/instanc
 import { activeMasterOf } from '../../master-status.js';
 import { SPARK_MASTER, SPARK_WORKER } from '../../paths.js';
 import { noSparkMasterFinding } from '../../master/checks/no-active-master.js';
-import { sparkMasterStatusSource } from '../../../live/spark-masters.js';
+import { sparkMasterStatusSource } from '../../live/masters.js';
 import type { ResolvedInstances } from '../../../../model/component.js';
 
 export const sparkWorkers = check({

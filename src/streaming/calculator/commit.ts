@@ -1,13 +1,13 @@
 // Commit settings of the calculator (the job that ranks pages) on Spark 1.3.1, where ZooKeeper tracks the committed state snapshot.
-import { quoteShellArg } from '../../../errors/shell-quote.js';
-import { AppError } from '../../../errors/app-error.js';
-import type { Cluster } from '../../../model/cluster.js';
-import type { Instance, ResolvedInstances } from '../../../model/component.js';
-import type { SnapshotTopicSettings } from '../../../model/spark-generation.js';
-import { instanceEndpoint, instancesOf } from '../../../model/queries/instances.js';
-import { renderProperties } from '../../../service-files/formats/properties.js';
-import { readTemplate } from '../../../service-files/formats/templates.js';
-import { planBundleInstall, hostDirsOf } from '../../../service-files/paths.js';
+import { quoteShellArg } from '../../errors/shell-quote.js';
+import { AppError } from '../../errors/app-error.js';
+import type { Cluster } from '../../model/cluster.js';
+import type { Instance, ResolvedInstances } from '../../model/component.js';
+import type { SnapshotTopicSettings } from '../../model/spark-generation.js';
+import { instanceEndpoint, instancesOf } from '../../model/queries/instances.js';
+import { renderProperties } from '../../service-files/formats/properties.js';
+import { readTemplate } from '../../service-files/formats/templates.js';
+import { planBundleInstall, hostDirsOf } from '../../service-files/paths.js';
 
 /** The parent znode for the calculators' leader election. */
 export const calculatorZnodePath = ({ name }: Pick<Cluster, 'name'>): string => `/fams-ops/${name}/calculator`;

@@ -1,14 +1,14 @@
-import type { HostName } from '../../model/cluster.js';
-import { errorMessageOf } from '../../errors/app-error.js';
-import type { Instance } from '../../model/component.js';
-import type { LiveCluster } from '../../model/live.js';
-import type { ResolvedCluster } from '../../model/resolved.js';
-import type { SparkMasterStatus } from '../../model/streaming.js';
-import { getJson } from '../../wire/http-json.js';
-import { instancesOf, portOf, instanceOnHost } from '../../model/queries/instances.js';
-import { parseMasterStatus, activeMasterOf } from '../spark/master-status.js';
-import { SPARK_MASTER } from '../spark/paths.js';
-import { defineHostDataSource, restartRemedy } from '../../model/checks/check.js';
+import type { HostName } from '../../../model/cluster.js';
+import { errorMessageOf } from '../../../errors/app-error.js';
+import type { Instance } from '../../../model/component.js';
+import type { LiveCluster } from '../../../model/live.js';
+import type { ResolvedCluster } from '../../../model/resolved.js';
+import type { SparkMasterStatus } from '../../../model/streaming.js';
+import { getJson } from '../../../wire/http-json.js';
+import { instancesOf, portOf, instanceOnHost } from '../../../model/queries/instances.js';
+import { parseMasterStatus, activeMasterOf } from '../master-status.js';
+import { SPARK_MASTER } from '../paths.js';
+import { defineHostDataSource, restartRemedy } from '../../../model/checks/check.js';
 
 /** Throws on a connection failure or timeout. Without the trailing slash, `/json/` returns only a redirect. */
 export async function querySparkMaster(instance: Instance, live: LiveCluster, deadlineMs: number): Promise<SparkMasterStatus> {

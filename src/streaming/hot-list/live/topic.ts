@@ -1,13 +1,13 @@
 // Reads the newest records from the hot list topic, without writing anything or joining a consumer group.
-import { AppError, errorMessageOf, errorReasonOf } from '../../errors/app-error.js';
-import type { FetchedRecord, KafkaAdmin } from '../../model/kafka-admin.js';
-import type { LiveCluster } from '../../model/live.js';
-import type { BrokerMetadata, ClusterMetadata } from '../../model/observed.js';
-import { partitionName } from '../../model/plan/replicas.js';
-import type { ResolvedCluster } from '../../model/resolved.js';
-import { KAFKA_COMPONENT, desiredBrokerRegistration, instancesOf } from '../../model/queries/instances.js';
-import { createAdmin, readFetchableEndOffsets } from '../../kafka/live.js';
-import { metadataOf } from '../../model/queries/topics.js';
+import { AppError, errorMessageOf, errorReasonOf } from '../../../errors/app-error.js';
+import type { FetchedRecord, KafkaAdmin } from '../../../model/kafka-admin.js';
+import type { LiveCluster } from '../../../model/live.js';
+import type { BrokerMetadata, ClusterMetadata } from '../../../model/observed.js';
+import { partitionName } from '../../../model/plan/replicas.js';
+import type { ResolvedCluster } from '../../../model/resolved.js';
+import { KAFKA_COMPONENT, desiredBrokerRegistration, instancesOf } from '../../../model/queries/instances.js';
+import { createAdmin, readFetchableEndOffsets } from '../../../kafka/live.js';
+import { metadataOf } from '../../../model/queries/topics.js';
 
 /** Enough for 100 hot lists of 1,000 pages each. */
 const MAX_FETCH_BYTES = 16 << 20;

@@ -1,12 +1,12 @@
-import type { HostName } from '../../model/cluster.js';
-import type { FactsByHost } from '../../model/facts.js';
-import type { LiveCluster } from '../../model/live.js';
-import type { ResolvedCluster } from '../../model/resolved.js';
-import { placedInstancesOf } from '../../model/queries/instances.js';
-import { coreUsageOf, activeMasterOf } from '../spark/master-status.js';
-import { SPARK_MASTER } from '../spark/paths.js';
-import { querySparkMasters, type SparkMasterReply } from './spark-masters.js';
-import { sparkAppFromExecutors } from './spark-applications.js';
+import type { HostName } from '../../../model/cluster.js';
+import type { FactsByHost } from '../../../model/facts.js';
+import type { LiveCluster } from '../../../model/live.js';
+import type { ResolvedCluster } from '../../../model/resolved.js';
+import { placedInstancesOf } from '../../../model/queries/instances.js';
+import { coreUsageOf, activeMasterOf } from '../master-status.js';
+import { SPARK_MASTER } from '../paths.js';
+import { querySparkMasters, type SparkMasterReply } from './masters.js';
+import { sparkAppFromExecutors } from './applications.js';
 
 /** The counts come from the active master, and are zero if there is none. */
 export interface SparkStatus {

@@ -1,17 +1,17 @@
 // Reads the calculator's committed snapshot for a backup, and installs it in another cluster.
-import { HOT_LIST_SNAPSHOT_TOPIC } from '../../model/queries/internal-topics.js';
-import { ensembleEndpoints } from '../../kafka/live.js';
-import type { FetchedRecord, KafkaAdmin } from '../../model/kafka-admin.js';
-import type { LiveCluster } from '../../model/live.js';
-import type { ResolvedCluster } from '../../model/resolved.js';
-import { buildBatch, encodeContent } from '../../wire/kafka-4/batch-builder.js';
-import { ANY_ZNODE_VERSION, type ZooKeeperClient } from '../../wire/zookeeper/client.js';
-import { withZooKeeper } from '../../wire/zookeeper/with-zookeeper.js';
+import { HOT_LIST_SNAPSHOT_TOPIC } from '../../../model/queries/internal-topics.js';
+import { ensembleEndpoints } from '../../../kafka/live.js';
+import type { FetchedRecord, KafkaAdmin } from '../../../model/kafka-admin.js';
+import type { LiveCluster } from '../../../model/live.js';
+import type { ResolvedCluster } from '../../../model/resolved.js';
+import { buildBatch, encodeContent } from '../../../wire/kafka-4/batch-builder.js';
+import { ANY_ZNODE_VERSION, type ZooKeeperClient } from '../../../wire/zookeeper/client.js';
+import { withZooKeeper } from '../../../wire/zookeeper/with-zookeeper.js';
 import { snapshotEpochOf } from '../snapshot-text.js';
-import { calculatorZnodePath } from '../spark/1.3/commit.js';
-import { spark13Generation } from '../spark/1.3/generation.js';
-import { sparkGenerationOf } from '../spark/generations.js';
-import { readRange } from '../../model/read-range.js';
+import { calculatorZnodePath } from '../../calculator/commit.js';
+import { spark13Generation } from '../../spark/1.3/generation.js';
+import { sparkGenerationOf } from '../../spark/generations.js';
+import { readRange } from '../../../model/read-range.js';
 
 interface SnapshotContext {
   readonly resolved: ResolvedCluster;

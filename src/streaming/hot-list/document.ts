@@ -1,9 +1,9 @@
 // Parses and orders hot list documents. Any client may write to the topic, so implausible documents are skipped.
 import { z } from 'zod';
-import type { HotList } from '../model/streaming.js';
-import { DAY_MS } from '../util/units.js';
-import { pluralize } from '../util/text.js';
-import { tryParseJson } from '../util/json.js';
+import type { HotList } from '../../model/streaming.js';
+import { DAY_MS } from '../../util/units.js';
+import { pluralize } from '../../util/text.js';
+import { tryParseJson } from '../../util/json.js';
 
 /** Tolerated clock difference between two machines. */
 export const CLOCK_SKEW_TOLERANCE_MS = 5000;

@@ -1,15 +1,15 @@
 // Lists the running Spark applications other than the calculator, using the active master and the executor processes.
-import type { HostName } from '../../model/cluster.js';
-import type { FactsByHost } from '../../model/facts.js';
-import type { LiveCluster } from '../../model/live.js';
-import type { ResolvedCluster } from '../../model/resolved.js';
-import type { SparkMasterStatus, SparkAppInfo } from '../../model/streaming.js';
-import { jobStateOf } from '../job-state.js';
-import { pluralize } from '../../util/text.js';
-import { querySparkMasters, summarizeSparkMasters } from './spark-masters.js';
-import { sparkExecutorsOnHost, type SparkExecutor } from '../spark/executors.js';
-import { DRIVER_UI_PORT } from '../spark/section.js';
-import { sumOf } from '../../util/collections.js';
+import type { HostName } from '../../../model/cluster.js';
+import type { FactsByHost } from '../../../model/facts.js';
+import type { LiveCluster } from '../../../model/live.js';
+import type { ResolvedCluster } from '../../../model/resolved.js';
+import type { SparkMasterStatus, SparkAppInfo } from '../../../model/streaming.js';
+import { jobStateOf } from '../../job-state.js';
+import { pluralize } from '../../../util/text.js';
+import { querySparkMasters, summarizeSparkMasters } from './masters.js';
+import { sparkExecutorsOnHost, type SparkExecutor } from '../executors.js';
+import { DRIVER_UI_PORT } from '../section.js';
+import { sumOf } from '../../../util/collections.js';
 
 export interface RunningSparkApp {
   readonly id: string;

@@ -1,12 +1,12 @@
-import type { LiveCluster } from '../../model/live.js';
-import type { ResolvedCluster } from '../../model/resolved.js';
-import { spark13Generation } from '../spark/1.3/generation.js';
-import { sparkGenerationOf } from '../spark/generations.js';
-import { AppError } from '../../errors/app-error.js';
-import { withZooKeeper } from '../../wire/zookeeper/with-zookeeper.js';
-import { parseCalculatorEpoch } from '../hot-list.js';
-import { ensembleEndpoints } from '../../kafka/live.js';
-import { calculatorZnodePath } from '../spark/1.3/commit.js';
+import type { LiveCluster } from '../../../model/live.js';
+import type { ResolvedCluster } from '../../../model/resolved.js';
+import { spark13Generation } from '../../spark/1.3/generation.js';
+import { sparkGenerationOf } from '../../spark/generations.js';
+import { AppError } from '../../../errors/app-error.js';
+import { withZooKeeper } from '../../../wire/zookeeper/with-zookeeper.js';
+import { parseCalculatorEpoch } from '../document.js';
+import { ensembleEndpoints } from '../../../kafka/live.js';
+import { calculatorZnodePath } from '../../calculator/commit.js';
 
 /**
  * The highest fencing epoch that a genuine hot list (the calculator's page ranking) can have. With Spark 4 there is no limit: ACLs protect

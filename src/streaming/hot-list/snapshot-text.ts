@@ -1,6 +1,6 @@
 // Reads and rewrites the input offsets in a calculator snapshot. See SnapshotCodec.java for the format.
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { sumOf } from '../util/collections.js';
+import { sumOf } from '../../util/collections.js';
 
 const MAX_TEXT_BYTES = 256 << 20;
 const RANGE_LINE = /^O (\d+) (\d+) (\d+)$/;
