@@ -9,6 +9,7 @@ export const TOOLS = {
   curl: 'curl',
   flake8: 'flake8',
   git: 'git',
+  goaccess: 'goaccess',
   ip: 'iproute2',
   iptables: 'iptables',
   javac: 'default-jdk-headless',
@@ -19,6 +20,7 @@ export const TOOLS = {
   mvn: 'maven',
   newuidmap: 'uidmap',
   nft: 'nftables',
+  nginx: 'nginx-light',
   openssl: 'openssl',
   pg_createcluster: 'postgresql',
   pip3: 'python3-pip',
@@ -26,6 +28,8 @@ export const TOOLS = {
   promtool: 'prometheus',
   ps: 'procps',
   python3: 'python3',
+  // The package depends on rsyslog.
+  rsyslogd: 'rsyslog-kafka',
   script: 'bsdutils',
   shellcheck: 'shellcheck',
   ssh: 'openssh-client',
@@ -34,8 +38,8 @@ export const TOOLS = {
   sysctl: 'procps',
 };
 
-/** PostgreSQL is the source database of Debezium's suites. */
-const ONLY_IN_FULL_TIER = ['pg_createcluster'];
+/** PostgreSQL is the source database of Debezium's suites. The others are those of the hot list's suite. */
+const ONLY_IN_FULL_TIER = ['pg_createcluster', 'goaccess', 'nginx', 'rsyslogd'];
 
 /**
  * @param {string} command

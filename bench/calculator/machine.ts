@@ -26,6 +26,7 @@ export interface Job {
   readonly maxRatePerPartition: number;
   /** Number of pages in the hot list. */
   readonly top: number;
+  readonly formats?: readonly string[];
 }
 
 /** The benchmark settings that depend on the Kafka generation. */
@@ -120,13 +121,14 @@ export class Machine {
   }
 }
 
-const calculatorOf = ({ topic, output, cores, interval, maxRatePerPartition, top }: Job): Partial<Job> => ({
+const calculatorOf = ({ topic, output, cores, interval, maxRatePerPartition, top, formats }: Job): Partial<Job> => ({
   topic,
   output,
   cores,
   interval,
   maxRatePerPartition,
   top,
+  ...(formats && { formats }),
 });
 
 /** Returns a time zone in which it is about noon, because the hot list resets at midnight. */

@@ -41,7 +41,9 @@ export async function runCalculator(machine: Machine, output: string, total: num
   }
 }
 
-const recordsOf = (document: RankingDocument | undefined): number => (document === undefined ? 0 : document.records + document.malformed);
+/** Includes the records that did not count. */
+const recordsOf = (document: RankingDocument | undefined): number =>
+  Object.values(document?.offsets ?? {}).reduce((sum, { from, next }) => sum + next - from, 0);
 
 /** Collects the hot lists that are published from now on. */
 class HotListConsumer {

@@ -1,4 +1,5 @@
 // The desired state: the inventory with all defaults filled in. Immutable, and never contains observed values.
+import type { HotListPublishing, HotListRules } from './hot-list-settings.js';
 
 /** A host's name in the inventory; unique within a cluster. */
 export type HostName = string;
@@ -206,7 +207,7 @@ export interface StreamingAppSettings {
 export interface ProducerSettings {
   readonly topic: string;
   readonly everyMs: number;
-  /** Minimum and maximum number of records per interval, inclusive. */
+  /** Minimum and maximum number of records per interval, inclusive. Both are 0 without samples. */
   readonly messages: readonly [number, number];
   readonly pages: number;
   /** Minimum and maximum clicks per record, inclusive. */
@@ -236,6 +237,9 @@ export interface PageRankingJobSettings {
   readonly executorMemory: string;
   /** In records per second. */
   readonly maxRatePerPartition: number;
+  /** Absent for the article's format and all pages. */
+  readonly rules?: HotListRules;
+  readonly publish?: HotListPublishing;
 }
 
 export interface KafkaSoftware {

@@ -216,6 +216,8 @@ export interface PortSpec {
   /** The bind address. */
   readonly address: string;
   readonly port: number;
+  /** The key that sets the port, if that is not `COMPONENT.ports.NAME`. */
+  readonly inventoryKey?: string;
   /** Set for a web UI port, to which no service connects. */
   readonly webUi?: true;
   /** Set if only other instances of the same component connect to this port. */

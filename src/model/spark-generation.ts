@@ -39,15 +39,10 @@ export interface SparkGeneration {
   readonly brokerPort: string;
   /** The Kafka client files for the producer or calculator; null if brokers do not authenticate clients. */
   readonly clientFilesOf: (job: ComponentName, instance: Instance, resolved: ResolvedInstances) => JobKafkaClientFiles | null;
-  /** Renders the config lines that control how the calculator commits its results. */
-  readonly commitLines: (snapshots: SnapshotTopicSettings, instance: Instance, resolved: ResolvedInstances) => string;
 }
 
 /** A streaming component's spec, without the fields that all of them share or that depend on the Spark generation. */
 export type StreamingComponentSpec = Omit<ComponentSpec, 'tier' | 'id' | 'roster' | 'formsQuorum' | 'deployedConfig' | 'keys' | 'minJava'>;
-
-/** The snapshot topic and the maximum snapshot size, as template values. */
-export type SnapshotTopicSettings = Readonly<Record<'snapshots' | 'snapshotMaxBytes', string>>;
 
 export interface SparkSubmitSettings {
   /** The fams-ops listener classes to register with the application. */

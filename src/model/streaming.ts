@@ -54,6 +54,12 @@ export interface StreamingJobState {
   /** Number of records processed today. */
   readonly records?: number;
   readonly malformed?: number;
+  /** Today's records whose day was over when they were read. */
+  readonly late?: number;
+  /** Today's other records that did not count, by reason. */
+  readonly filtered?: Readonly<Record<string, number>>;
+  /** About the last 1,000 records since the process started, and the beginning of the last malformed one. */
+  readonly recent?: { readonly records: number; readonly malformed: number; readonly example?: string | undefined };
   readonly pages?: number;
   readonly snapshotAt?: string;
   readonly snapshotOffset?: number;

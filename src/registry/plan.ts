@@ -16,6 +16,7 @@ import { connectSpecsFor } from '../connect/plan/spec.js';
 import { MIRROR_TOPICS } from '../mirror/model/names.js';
 import { isMirroredTopic, MIRROR_CHANGES, MIRROR_EFFECTS, mirrorStatePathsOf, readMirrorState } from '../mirror/plan/hooks.js';
 import type { Cluster, Host } from '../model/cluster.js';
+import { HOT_LIST_CHANGES, HOT_LIST_EFFECTS } from '../streaming/index.js';
 
 /** Each gives a feature's components for a Kafka release. */
 export const FEATURE_SPEC_SOURCES = [connectSpecsFor];
@@ -42,10 +43,10 @@ export const withoutSuspendedRoles = withoutApplicationsOnStandby;
 export const readFeatureState = readMirrorState;
 
 /** The history entries of each action kind. */
-export const FEATURE_ACTION_CHANGES = { ...CONNECTOR_CHANGES, ...MIRROR_CHANGES, ...APPLICATION_CHANGES };
+export const FEATURE_ACTION_CHANGES = { ...CONNECTOR_CHANGES, ...MIRROR_CHANGES, ...APPLICATION_CHANGES, ...HOT_LIST_CHANGES };
 
 /** The effect of each action kind on existing data and on clients. */
-export const FEATURE_ACTION_EFFECTS = { ...CONNECTOR_EFFECTS, ...MIRROR_EFFECTS, ...APPLICATION_EFFECTS };
+export const FEATURE_ACTION_EFFECTS = { ...CONNECTOR_EFFECTS, ...MIRROR_EFFECTS, ...APPLICATION_EFFECTS, ...HOT_LIST_EFFECTS };
 
 /** The topics that features create for themselves, outside `Cluster.topics`. */
 export const INTERNAL_FEATURE_TOPICS = MIRROR_TOPICS;

@@ -9,3 +9,5 @@ export { masterUrl, sparkBaseEnvironment, sparkEnvironment, sparkScratchDir } fr
 export { JOBS_JAR, sparkBundle, sparkInstallDirs, sparkJarsClasspath, streamingJobsBundle } from './spark/software.js';
 export { sparkGenerationOf, supportedSparkVersions } from './spark/generations.js';
 export { streamingSpecsFor } from './specs.js';
+export { HOT_LIST_CHANGES, HOT_LIST_EFFECTS } from './hot-list/actions.js';
+export { formatFilterReasons } from './hot-list/record-counts.js';

@@ -10,6 +10,7 @@ import { webUiLines } from './web-uis.js';
 import { featureStatusLines, featureStatusTables } from '../registry/views.js';
 import { durationText } from './duration.js';
 import { sum } from '../util/collections.js';
+import { formatFilterReasons } from '../streaming/index.js';
 
 /** @param columns terminal width; 0 disables wrapping */
 export function formatClusterStatus(result: StatusResult, columns = terminalWidthOf('stdout')): string {
@@ -82,6 +83,7 @@ const stateText = (id: string, state: string, job: StreamingJobStatus | null): s
 
 function calculatorLines(job: StreamingJobStatus): readonly string[] {
   const { batchTime, batchMs, intervalMs, delayMs, lag, records, malformed, pages, snapshotAt, snapshotOffset, epoch, at } = job;
+  const { late = 0, filtered = {} } = job;
   const totalLag = lag && sum(Object.values(lag));
   const staleSuffix = job.state === 'counting' ? '' : ' at that time';
   return [
@@ -95,7 +97,13 @@ function calculatorLines(job: StreamingJobStatus): readonly string[] {
     ...(totalLag === undefined ? [] : [row('lag', `${totalLag === 0 ? 'none' : pluralize(totalLag, 'record')}${staleSuffix}`)]),
     ...(records === undefined
       ? []
-      : [row('today', `${pluralize(records, 'record')} for ${pluralize(pages ?? 0, 'page')}, ${malformed ?? 0} malformed`)]),
+      : [
+          row(
+            'today',
+            `${pluralize(records, 'record')} for ${pluralize(pages ?? 0, 'page')}, ${malformed ?? 0} malformed${late === 0 ? '' : `, ${late} late`}`,
+          ),
+        ]),
+    ...(Object.keys(filtered).length === 0 ? [] : [row('filtered', formatFilterReasons(filtered))]),
     ...(snapshotAt === undefined
       ? []
       : [

@@ -1,11 +1,10 @@
 // The dashboard in a real browser: each fault appears with a remedy, and the suggested commands fix it.
 import { mkdirSync } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Bed } from '../support/bed/bed.js';
-import { browse, findInPath, type Browsing } from '../support/clients/browser.js';
+import { browse, chromiumInBed, findInPath, type Browsing } from '../support/clients/browser.js';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
 import { runPrinted } from '../support/manual/printed-commands.js';
 import { waitUntil } from '../support/runner/wait-until.js';
@@ -35,13 +34,9 @@ describeCluster('the dashboard', { hosts: 3, disk: '700m', inventory, deploy: 's
   let server: ReturnType<Bed['spawnOperator']>;
 
   beforeAll(async () => {
-    // The dashboard is served in the operator's network namespace, so the browser runs there too.
-    const wrapper = join(bed.dir, 'chromium');
-    const script = `#!/bin/sh\nBED='${bed.dir}' exec '${join(ROOT, 'test', 'testbed', 'bed')}' op '${chromium ?? ''}' "$@"\n`;
-    await writeFile(wrapper, script, { mode: 0o755 });
     server = bed.spawnOperator([process.execPath, join(ROOT, 'bin', 'run.js'), 'web', '-i', fams.inventory]);
     await waitUntil('the dashboard', 60_000, async () => (await bed.operator(['curl', '-sf', DASHBOARD_URL])).code === 0 || 'no response');
-    browsing = await browse(DASHBOARD_URL, wrapper);
+    browsing = await browse(DASHBOARD_URL, chromiumInBed(bed, chromium ?? ''));
     mkdirSync(REPORTS, { recursive: true });
   });
   afterAll(async () => {

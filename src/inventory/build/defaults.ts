@@ -25,6 +25,12 @@ export const INVENTORY_DEFAULTS = {
   producer: { topic: 'user-behavior-topic', every: '5s', messages: [0, 50], pages: 100, clicks: [1, 5], stay: [0, 10], likes: [1, 1, 1] },
   calculator: {
     topic: 'user-behavior-topic',
+    formats: ['article'],
+    staticExtensions: [
+      ...['css', 'js', 'mjs', 'map', 'wasm', 'json', 'webmanifest', 'xml', 'rss', 'atom', 'txt', 'pdf', 'zip', 'gz', 'tgz', 'jar', 'swf'],
+      ...['ico', 'png', 'jpg', 'jpeg', 'gif', 'svg', 'webp', 'avif', 'bmp', 'woff', 'woff2', 'ttf', 'otf', 'eot'],
+      ...['mp3', 'm4a', 'ogg', 'wav', 'mp4', 'webm', 'mov', 'm3u8'],
+    ],
     interval: '2s',
     top: 10,
     weights: { clicks: 0.8, stay: 0.8, like: 1 },

@@ -2,6 +2,7 @@ import type { StreamingAppSettings } from '../../model/cluster.js';
 import { parseDurationMs } from '../../util/units.js';
 import { INVENTORY_DEFAULTS } from './defaults.js';
 import type { StreamingSection } from '../schema/streaming.js';
+import type { HotListRules } from '../../model/hot-list-settings.js';
 
 export function buildStreamingSettings(section: StreamingSection | undefined): StreamingAppSettings {
   const { producer, calculator } = section ?? {};
@@ -11,7 +12,7 @@ export function buildStreamingSettings(section: StreamingSection | undefined): S
     producer: {
       topic: producer?.topic ?? INVENTORY_DEFAULTS.producer.topic,
       everyMs: parseDurationMs(producer?.every ?? every),
-      messages: range(producer?.messages, messages),
+      messages: producer?.samples === false ? [0, 0] : range(producer?.messages, messages),
       pages: producer?.pages ?? INVENTORY_DEFAULTS.producer.pages,
       clicks: range(producer?.clicks, clicks),
       stay: range(producer?.stay, stay),
@@ -33,7 +34,33 @@ export function buildStreamingSettings(section: StreamingSection | undefined): S
       driverMemory: calculator?.driverMemory ?? INVENTORY_DEFAULTS.calculator.driverMemory,
       executorMemory: calculator?.executorMemory ?? INVENTORY_DEFAULTS.calculator.executorMemory,
       maxRatePerPartition: calculator?.maxRatePerPartition ?? INVENTORY_DEFAULTS.calculator.maxRatePerPartition,
+      ...(hasRules(calculator) && { rules: rulesOf(calculator) }),
+      ...(calculator?.publish && {
+        publish: {
+          port: calculator.publish.port,
+          origins: (calculator.publish.origins ?? []).map((text) => URL.parse(text)?.origin ?? text),
+        },
+      }),
     },
+  };
+}
+
+type CalculatorSection = StreamingSection['calculator'];
+
+const hasRules = (calculator: CalculatorSection): boolean =>
+  calculator?.pages !== undefined || calculator?.formats?.some((format) => format !== 'article') === true;
+
+/** The lists are sorted, so that their order in the inventory restarts nothing. */
+function rulesOf({ formats = INVENTORY_DEFAULTS.calculator.formats.slice(), pages }: CalculatorSection = {}): HotListRules {
+  const sorted = <T extends string>(values: readonly T[] = []): readonly T[] => [...new Set(values)].toSorted();
+  const extensions = pages?.staticExtensions ?? INVENTORY_DEFAULTS.calculator.staticExtensions;
+  return {
+    formats: sorted(formats),
+    include: sorted(pages?.include),
+    exclude: sorted(pages?.exclude),
+    parameters: sorted(pages?.parameters),
+    staticExtensions: sorted(extensions.map((extension) => extension.replace('.', '').toLowerCase())),
+    countsCrawlers: pages?.countCrawlers ?? false,
   };
 }
 

@@ -2,7 +2,7 @@
 import { formatList } from '../../util/text.js';
 import type { ComponentName } from '../../model/cluster.js';
 import { heapSizeToKb } from '../../service-files/jvm.js';
-import { validateHeap } from '../schema/fields.js';
+import { quoteForMessage, validateHeap } from '../schema/fields.js';
 import { normalizeHostEntry } from '../text/accessors.js';
 import type { InventoryRuleContext } from './context.js';
 import { isExampleJob } from '../../model/queries/jobs.js';
@@ -16,6 +16,8 @@ export function checkStreamingSettings(context: InventoryRuleContext): void {
   const { cluster, problems, source } = context;
   const { producer, calculator } = cluster.streaming;
   checkExecutorMemory(context);
+  checkHotListRules(context);
+  checkPublishPort(context);
   if (context.inventory.streaming === false) checkNoStreamingRoles(context);
   const has = (role: ComponentName): boolean => cluster.hosts.some((host) => host.roles.includes(role));
   // Require a job's topic only if the inventory asks for the job explicitly. Otherwise a missing topic is reported at launch.
@@ -51,6 +53,40 @@ export function checkStreamingSettings(context: InventoryRuleContext): void {
       path('calculator', 'maxRatePerPartition'),
       `allows less than one record per batch interval of ${calculator.intervalMs} ms`,
       'No records would be processed. Increase the rate or the interval.',
+    );
+}
+
+function checkHotListRules({ cluster: { streaming, hosts }, problems }: InventoryRuleContext): void {
+  const { producer, calculator } = streaming;
+  if (calculator.rules === undefined) return;
+  const { formats } = calculator.rules;
+  const sendsSamples = producer.messages[1] > 0 && hosts.some(({ roles }) => roles.includes('producer'));
+  if (sendsSamples && producer.topic === calculator.topic && !formats.includes('article'))
+    problems.warning(
+      ['streaming', 'calculator', 'formats'],
+      "does not list article, so the producer's samples count as malformed",
+      'Set streaming.producer.samples to false.',
+    );
+  // The pages of the other formats can have any name.
+  if (formats.some((format) => format !== 'access-log')) return;
+  for (const key of ['include', 'exclude'] as const)
+    for (const pattern of calculator.rules[key].filter((text) => !/^[/*]/.test(text)))
+      problems.error(['streaming', 'calculator', 'pages', key], `${quoteForMessage(pattern)} matches no path`, 'Begin it with / or *.');
+}
+
+function checkPublishPort({ cluster: { streaming, hosts }, problems }: InventoryRuleContext): void {
+  const port = streaming.calculator.publish?.port;
+  const [conflict] = hosts
+    .filter(({ roles }) => roles.includes('calculator'))
+    .flatMap(({ settings }) => Object.entries(settings))
+    .flatMap(([component, own]) =>
+      Object.entries(own?.ports ?? {}).flatMap(([name, used]) => (used === port ? `${name} port of ${component}` : [])),
+    );
+  if (conflict !== undefined)
+    problems.error(
+      ['streaming', 'calculator', 'publish', 'port'],
+      `is already used as the ${conflict}`,
+      'Each port on a host must be unique.',
     );
 }
 

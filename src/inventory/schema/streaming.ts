@@ -4,6 +4,7 @@ import { INVENTORY_DEFAULTS } from '../build/defaults.js';
 import * as fields from './fields.js';
 import { validatedStringSchema, memorySchema } from './shared.js';
 import { validateTimeZone } from '../build/time-zone.js';
+import { hotListFields } from './hot-list.js';
 
 const { FIELD_PATTERNS } = fields;
 
@@ -26,6 +27,10 @@ const MAX_STAY_MINUTES = 1_000_000;
 const producer = z
   .strictObject({
     topic: topic('Topic that the producer writes page-view events to.', INVENTORY_DEFAULTS.producer.topic),
+    samples: z
+      .boolean()
+      .meta({ description: 'Whether the producer generates events. Without samples, "fams-ops feed" still works.', default: true })
+      .optional(),
     every: duration("Interval between the producer's batches of events.", INVENTORY_DEFAULTS.producer.every),
     messages: range(
       z.int().min(0).max(1_000_000),
@@ -64,6 +69,7 @@ const producer = z
 const calculator = z
   .strictObject({
     topic: topic('Topic that the calculator reads page-view events from.', INVENTORY_DEFAULTS.calculator.topic),
+    ...hotListFields,
     interval: duration(
       'Batch interval of the calculator. Each batch must be processed within this time.',
       INVENTORY_DEFAULTS.calculator.interval,

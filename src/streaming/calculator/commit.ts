@@ -1,37 +1,31 @@
-// Commit settings of the calculator (the job that ranks pages) on Spark 1.3.1, where ZooKeeper tracks the committed state snapshot.
-import { quoteShellArg } from '../../errors/shell-quote.js';
-import { AppError } from '../../errors/app-error.js';
+// The calculator's settings for its commits: a znode on Kafka 0.8, and a transaction on Kafka 4.
+import { maxBrokerMessageBytes } from '../../kafka/index.js';
 import type { Cluster } from '../../model/cluster.js';
-import type { Instance, ResolvedInstances } from '../../model/component.js';
-import type { SnapshotTopicSettings } from '../../model/spark-generation.js';
+import type { ResolvedInstances } from '../../model/component.js';
 import { instanceEndpoint, instancesOf } from '../../model/queries/instances.js';
+import { HOT_LIST_SNAPSHOT_TOPIC } from '../../model/queries/internal-topics.js';
+import { hotListJobGroupId } from '../../model/queries/jobs.js';
 import { renderProperties } from '../../service-files/formats/properties.js';
 import { readTemplate } from '../../service-files/formats/templates.js';
-import { planBundleInstall, hostDirsOf } from '../../service-files/paths.js';
+import { sparkGenerationOf } from '../spark/generations.js';
+
+/** Bytes reserved for the parts of a record other than its value. */
+const RECORD_OVERHEAD_BYTES = 1024;
 
 /** The parent znode for the calculators' leader election. */
 export const calculatorZnodePath = ({ name }: Pick<Cluster, 'name'>): string => `/fams-ops/${name}/calculator`;
 
-export const zookeeperCommitConfig = (snapshots: SnapshotTopicSettings, _instance: Instance, resolved: ResolvedInstances): string =>
-  renderProperties({
-    template: readTemplate('jobs/1.3/commit.properties'),
-    values: {
-      ...snapshots,
-      zookeeperConnect: instancesOf(resolved, 'zookeeper')
-        .map((server) => instanceEndpoint(server, 'client'))
-        .join(','),
-      root: calculatorZnodePath(resolved.cluster),
-      ...zookeeperShellValues(resolved),
-    },
-  }).trimEnd();
+/** The Kafka 0.8 client has no transactions. */
+export const commitsToZooKeeper = (cluster: Cluster): boolean => sparkGenerationOf(cluster).hasLegacyClient;
 
-/** Template values for running zookeeper-shell.sh on a broker host. */
-function zookeeperShellValues(resolved: ResolvedInstances): Readonly<Record<'toolsHost' | 'toolsEnv' | 'toolsShell', string>> {
-  const [broker] = instancesOf(resolved, 'kafka');
-  if (broker === undefined) throw new AppError('BUG', 'The calculator has no brokers.', { todo: ['Report this as a bug.'] });
-  return {
-    toolsHost: broker.host.name,
-    toolsEnv: quoteShellArg(`${hostDirsOf(resolved.cluster, broker.host).conf}/tools.env`),
-    toolsShell: quoteShellArg(`${planBundleInstall('kafka', broker, resolved).dir}/bin/zookeeper-shell.sh`),
-  };
+export function commitProperties(resolved: ResolvedInstances): string {
+  const { cluster } = resolved;
+  const maxBytes = maxBrokerMessageBytes(instancesOf(resolved, 'kafka').map(({ settings }) => settings));
+  const snapshots = { snapshots: HOT_LIST_SNAPSHOT_TOPIC, snapshotMaxBytes: String(maxBytes - RECORD_OVERHEAD_BYTES) };
+  const render = (template: string, values: Readonly<Record<string, string>>): string =>
+    renderProperties({ template: readTemplate(template), values: { ...snapshots, ...values } }).trimEnd();
+  const group = hotListJobGroupId(cluster);
+  if (!commitsToZooKeeper(cluster)) return render('jobs/4/commit.properties', { group, transactionalId: group });
+  const servers = instancesOf(resolved, 'zookeeper').map((server) => instanceEndpoint(server, 'client'));
+  return render('jobs/1.3/commit.properties', { zookeeperConnect: servers.join(','), root: calculatorZnodePath(cluster) });
 }

@@ -4,6 +4,8 @@ import { querySparkMaster, querySparkMasters, summarizeSparkMasters, type SparkM
 import { calculatorBatch } from './checks/batch.js';
 import { calculatorCounts } from './checks/counts.js';
 import { calculatorLag } from './checks/lag.js';
+import { calculatorPublish } from './checks/publish.js';
+import { calculatorRecords } from './checks/records.js';
 import { calculatorSnapshot } from './checks/snapshot.js';
 import { HOT_LIST_JOB } from '../../model/queries/jobs.js';
 import { AppError } from '../../errors/app-error.js';
@@ -38,7 +40,7 @@ export const createCalculatorRuntime = ({ job, master }: JobStateReader & SparkM
     const replies = await readJobStates(resolved, HOT_LIST_JOB, live, job);
     return replies.find(({ state }) => state?.state === 'counting')?.host ?? null;
   },
-  checks: [calculatorCounts, calculatorBatch, calculatorLag, calculatorSnapshot],
+  checks: [calculatorCounts, calculatorBatch, calculatorLag, calculatorSnapshot, calculatorRecords, calculatorPublish],
 });
 
 export const calculatorRuntime = createCalculatorRuntime({ job: readJobState, master: querySparkMaster });

@@ -1,7 +1,6 @@
 import type { Instance, Layout, ResolvedInstances } from '../../model/component.js';
 import type { StreamingComponentSpec } from '../../model/spark-generation.js';
 import { instanceEndpoint, instancesOf, portOf } from '../../model/queries/instances.js';
-import { maxBrokerMessageBytes } from '../../kafka/index.js';
 import { JIT_C1_ONLY_FLAG } from '../../service-files/jvm.js';
 import { baseDirLayout, hostDirsOf } from '../../service-files/paths.js';
 import { renderProperties } from '../../service-files/formats/properties.js';
@@ -24,9 +23,10 @@ import { JOBS_JAR, streamingJobsBundle, sparkInstallDirs, sparkJarsClasspath, sp
 import { readTemplate } from '../../service-files/formats/templates.js';
 import { HOT_LIST_JOB, hotListJobGroupId } from '../../model/queries/jobs.js';
 import { HOT_LIST_SNAPSHOT_TOPIC } from '../../model/queries/internal-topics.js';
+import { commitProperties } from './commit.js';
+import { siteLayoutOf } from './site.js';
 
-/** Bytes reserved for the parts of a record other than its value. */
-const RECORD_OVERHEAD_BYTES = 1024;
+export const CALCULATOR_CONFIG_FILE = 'calculator.properties';
 
 /** The calculator's page rankings are consumed as they arrive; one day of retention lets a consumer catch up after an outage. */
 const HOT_LIST_TOPIC_CONFIG = { 'retention.ms': '86400000', 'segment.ms': '3600000' };
@@ -75,7 +75,9 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
   const jobs = streamingJobsBundle(instance, resolved);
   const jar = `${jobs.dir}/${JOBS_JAR}`;
   const client = sparkGenerationOf(resolved.cluster).clientFilesOf(HOT_LIST_JOB, instance, resolved);
-  const properties = { path: `${places.conf}/calculator.properties`, text: calculatorProperties(instance, resolved, jar), mode: 0o644 };
+  const site = siteLayoutOf(instance, resolved);
+  const text = calculatorProperties(instance, resolved, jar) + site.properties;
+  const properties = { path: `${places.conf}/${CALCULATOR_CONFIG_FILE}`, text, mode: 0o644 };
   const { service, files } = buildJvmService(instance, places, {
     mainClass: 'fams.streaming.WebPagePopularityValueCalculator',
     // The C1 compiler is enough for the driver, because the executors do the processing.
@@ -86,7 +88,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
     ],
     arguments: [properties.path],
     heap: driverMemory,
-    configFiles: [properties, ...jobClientConfigFiles(client), uiAllowListFile(instance, resolved)],
+    configFiles: [properties, ...site.files, ...jobClientConfigFiles(client), uiAllowListFile(instance, resolved)],
     ...sparkLogConfig(HOT_LIST_JOB, places, resolved),
     classPath: [jar, sparkJarsClasspath(instance, resolved)],
     software: [spark, jobs],
@@ -96,7 +98,10 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
   });
   const scratch = ['', '/local'].map((part) => ({ path: `${sparkScratchDir(places)}${part}`, mode: 0o700 }));
   return {
-    ports: [{ name: 'driverWeb', address: webUiBindAddress(instance, resolved), port: portOf(instance, 'driverWeb'), webUi: true }],
+    ports: [
+      { name: 'driverWeb', address: webUiBindAddress(instance, resolved), port: portOf(instance, 'driverWeb'), webUi: true },
+      ...site.ports,
+    ],
     portRanges: [driverUiPortRange(portOf(instance, 'driverWeb')), sparkAppPortRange(resolved.cluster)],
     connectsTo: ['kafka', SPARK_MASTER],
     dirs: [...baseDirLayout(host, places), ...scratch],
@@ -118,11 +123,10 @@ function calculatorProperties(instance: Instance, resolved: ResolvedInstances, j
   const places = hostDirsOf(cluster, host);
   const job = cluster.streaming.calculator;
   const brokers = instancesOf(resolved, 'kafka');
-  const { brokerPort, commitLines } = sparkGenerationOf(cluster);
-  const snapshotMaxBytes = String(maxBrokerMessageBytes(brokers.map((broker) => broker.settings)) - RECORD_OVERHEAD_BYTES);
+  const { brokerPort } = sparkGenerationOf(cluster);
   return renderProperties({
     template: readTemplate('jobs/calculator.properties'),
-    blocks: { commit: commitLines({ snapshots: HOT_LIST_SNAPSHOT_TOPIC, snapshotMaxBytes }, instance, resolved) },
+    blocks: { commit: commitProperties(resolved) },
     values: {
       brokers: brokers.map((broker) => instanceEndpoint(broker, brokerPort)).join(','),
       topic: job.topic,

@@ -18,18 +18,31 @@ import { observeCluster, type ClusterObservation } from '../../run/observe.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 import { requireHostsInInventory } from '../../run/scope.js';
 import { OutputTail } from '../../run/output-tail.js';
+import { renderRules } from '../hot-list/rules.js';
+import { samplesWarningOf } from './feed/samples.js';
+import { parseFeedPreview, parseProducerSummary, type FeedCounts, type FeedPreview } from './feed/summary.js';
+import { sum } from '../../util/collections.js';
 
 export interface FeedOptions extends FlowOptions {
   readonly source: Readable;
   /** Lines per second; null means unthrottled. */
   readonly perSecond: number | null;
+  /** Only report what the calculator would count. */
+  readonly isPlan: boolean;
   /** Null picks the first host that has the producer installed. */
   readonly on: HostName | null;
   /** Receives the producer's diagnostics, such as rejected lines, while it runs. */
   readonly onDiagnostics: (chunk: ScriptOutputChunk) => Promise<void>;
 }
 
-export interface FeedResult extends FeedCounts {
+type ProducerReport = FeedCounts & {
+  /** Null for the article's format without rules, unless this is a plan. */
+  readonly preview: FeedPreview | null;
+};
+
+export interface FeedResult extends ProducerReport {
+  /** True if nothing was sent because of --plan. */
+  readonly planOnly: boolean;
   readonly host: HostName;
   readonly topic: string;
   /** True if the user interrupted before the end of the input. */
@@ -49,14 +62,34 @@ export async function feed(options: FeedOptions): Promise<Outcome<FeedResult>> {
     const placed = chooseProducer(observation, options);
     const session = connections.live.session(placed.instance.host.name);
     const startedAt = performance.now();
-    const counts = await runProducer(session, stdinProducerCommand(placed.instance, observation.resolved), options);
+    const { calculator } = cluster.streaming;
+    const mode = options.isPlan ? 'plan' : calculator.rules === undefined ? null : 'send';
+    const warning = samplesWarningOf(observation);
+    if (warning !== null) await options.onDiagnostics({ stream: 'stderr', bytes: Buffer.from(`${warning}\n`) });
+    const counts = await runProducer(session, stdinProducerCommand(placed.instance, observation.resolved, mode), {
+      ...options,
+      rules: mode === null ? null : renderRules(calculator),
+      readsTables: calculator.rules?.formats.includes('article') ?? true,
+    });
     const { topic } = cluster.streaming.producer;
     const interrupted = options.signal.aborted;
-    const result = { host: session.host, topic, ...counts, interrupted, ms: Math.round(performance.now() - startedAt) };
+    const lines = options.isPlan ? counts.lines + validLinesOf(counts.preview) : counts.lines;
+    const result = {
+      host: session.host,
+      topic,
+      ...counts,
+      lines,
+      planOnly: options.isPlan,
+      interrupted,
+      ms: Math.round(performance.now() - startedAt),
+    };
     const exitCode = interrupted ? 130 : counts.acknowledged < counts.sent ? 1 : counts.malformed > 0 ? 3 : 0;
     return { cluster: cluster.name, ok: exitCode === 0, exitCode, result };
   });
 }
+
+const validLinesOf = (preview: FeedPreview | null): number =>
+  preview === null ? 0 : preview.counted + preview.late + sum(Object.values(preview.filtered));
 
 function chooseProducer({ resolved, facts }: ClusterObservation, { on, limit }: FeedOptions): PlacedInstance {
   const producers = placedInstancesOf(resolved, PRODUCER_JOB);
@@ -88,9 +121,15 @@ function chooseProducer({ resolved, facts }: ClusterObservation, { on, limit }: 
   });
 }
 
+interface ProducerOptions extends FeedOptions {
+  readonly rules: string | null;
+  /** Whether CSV is converted to the article's format. */
+  readonly readsTables: boolean;
+}
+
 /** @throws AppError COMMAND_FAILED if the producer exits without reporting counts; HOST_LOST; USAGE if the input cannot be read */
-async function runProducer(session: HostSession, argv: readonly string[], options: FeedOptions): Promise<FeedCounts> {
-  const { source, perSecond, signal, onDiagnostics } = options;
+async function runProducer(session: HostSession, argv: readonly string[], options: ProducerOptions): Promise<ProducerReport> {
+  const { source, perSecond, signal, onDiagnostics, rules, readsTables } = options;
   const tails = { stdout: new OutputTail(), stderr: new OutputTail() };
   const drainTimeout = new AbortController();
   let timer: NodeJS.Timeout | undefined;
@@ -99,8 +138,9 @@ async function runProducer(session: HostSession, argv: readonly string[], option
   addAbortSignal(signal, source);
   async function* events(): AsyncGenerator<Uint8Array> {
     try {
+      if (rules !== null) yield Buffer.from(`${rules}\n`);
       const lines = limitLineRate(chunkAtLineEnds(normalizeNewlines(decodeToUtf8(source))), { perSecond, signal });
-      for await (const block of toPageViewLines(lines, refusals.add)) {
+      for await (const block of readsTables ? toPageViewLines(lines, refusals.add) : lines) {
         const rejected = refusals.take();
         if (rejected.length > 0) await onDiagnostics({ stream: 'stderr', bytes: rejected });
         if (block.length > 0) yield block;
@@ -117,7 +157,7 @@ async function runProducer(session: HostSession, argv: readonly string[], option
       const next = await output.next().catch(warnOfDuplicates);
       if (next.done === true) {
         const counts = countsOf(session.host, next.value, tails, readError);
-        return { ...counts, malformed: counts.malformed + refusals.count };
+        return { ...counts, malformed: counts.malformed + refusals.count, preview: parseFeedPreview(tails.stdout.text()) };
       }
       tails[next.value.stream].add(next.value.bytes);
       if (next.value.stream === 'stderr') await onDiagnostics(next.value);
@@ -155,6 +195,11 @@ function countsOf(
     });
   }
   if (counts !== null) return counts;
+  if (tails.stdout.text().includes('unknown option --rules'))
+    throw new AppError('NOT_READY', `The producer on ${host} is from an earlier release of fams-ops. Nothing was sent.`, {
+      where: { host },
+      todo: ['Run "fams-ops launch" first.'],
+    });
   const last = [tails.stdout, tails.stderr].map((tail) => tail.text().trim().split('\n').at(-1) ?? '').find((line) => line !== '');
   const how =
     end.kind === 'aborted' ? `was still running ${DRAIN_MS / 1000} s after the last line` : `exited with ${end.signal ?? String(end.code)}`;
@@ -163,30 +208,6 @@ function countsOf(
     where: { host },
     todo: ['Fix the cause before you retry. Some records from this run may already be in the topic.'],
   });
-}
-
-export interface FeedCounts {
-  readonly sent: number;
-  /** Acknowledged by all in-sync replicas. */
-  readonly acknowledged: number;
-  readonly failed: number;
-  /** Sent without a response; these records may or may not be in the topic. */
-  readonly unanswered: number;
-  /** Lines that are not valid page views and were not sent. */
-  readonly malformed: number;
-  /** Total lines read, including malformed and blank ones. */
-  readonly lines: number;
-}
-
-const COUNTS = /sent (\d+), acknowledged (\d+), failed (\d+)(?:, unanswered (\d+))?, malformed (\d+), blank (\d+)/;
-
-/** Parses the producer's last output line; null if it is not a summary. */
-export function parseProducerSummary(stdout: string): FeedCounts | null {
-  const match = COUNTS.exec(stdout.trimEnd().split('\n').at(-1) ?? '');
-  if (match === null) return null;
-  const number = (group: number): number => Number(match[group] ?? 0);
-  const [sent, malformed] = [number(1), number(5)];
-  return { sent, acknowledged: number(2), failed: number(3), unanswered: number(4), malformed, lines: sent + malformed + number(6) };
 }
 
 const MAX_REPORTED_LINES = 20;

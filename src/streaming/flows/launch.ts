@@ -20,6 +20,7 @@ import { withParticipants, type LaunchParticipant } from '../../run/participants
 import { isApplication } from '../../model/queries/applications.js';
 import { withCommandRun, type Run } from '../../run/run.js';
 import { controlServices, type ServiceControlOptions, type ServiceControlResult } from '../../flows/services.js';
+import { hotListChangeNotes } from '../hot-list/change-notes.js';
 
 export function launch(options: DeployOptions, participant: LaunchParticipant): Promise<Outcome<DeployResult>> {
   const reconciler = { decide: decideWith(participant), finish: verifyDeployedTier('streaming') };
@@ -43,7 +44,11 @@ const decideWith =
     const live = { ...run.connections.live, signal: run.options.signal };
     if (metadata.ok) await requireClientCompatibility({ resolved, live, metadata: metadata.value, deadlineMs: CLIENT_CHECK_TIMEOUT_MS });
     const { stages, notes } = await planStreamingAcls(observation);
-    const withAcls = { ...decision, stages: [...stages, ...decision.stages], notes: [...decision.notes, ...notes] };
+    const withAcls = {
+      ...decision,
+      stages: [...stages, ...decision.stages],
+      notes: [...decision.notes, ...notes, ...hotListChangeNotes(resolved, observation.facts)],
+    };
     const complete = await participant.plan(withAcls, observation, run);
     return complete.refusals.length > 0 ? complete : addPreflightResults(complete, streamingTierOf(observation), observation, probing);
   };

@@ -9,7 +9,8 @@ import { UTF8_JVM_OPTIONS } from '../spark/encoding.js';
 import { JOBS_JAR, streamingJobsBundle, sparkJarsClasspath } from '../spark/software.js';
 import { PRODUCER_HEAP, PRODUCER_MAIN_CLASS, PRODUCER_CONFIG_FILE } from './spec.js';
 
-export function stdinProducerCommand(instance: Instance, resolved: ResolvedInstances): readonly string[] {
+/** @param rules unless it is null, the first line of the input must have the rules. `plan` sends nothing. */
+export function stdinProducerCommand(instance: Instance, resolved: ResolvedInstances, rules: 'send' | 'plan' | null): readonly string[] {
   const { host, java } = instance;
   const jobs = `${streamingJobsBundle(instance, resolved).dir}/${JOBS_JAR}`;
   const { consoleLog, clientFilesOf } = sparkGenerationOf(resolved.cluster);
@@ -23,6 +24,6 @@ export function stdinProducerCommand(instance: Instance, resolved: ResolvedInsta
     ...clientConfigFlags(clientFilesOf(PRODUCER_JOB, instance, resolved)),
     ...['-cp', `${jobs}:${sparkJarsClasspath(instance, resolved)}`, PRODUCER_MAIN_CLASS],
     `${hostDirsOf(resolved.cluster, host).conf}/${PRODUCER_CONFIG_FILE}`,
-    ...['--from', '-'],
+    ...['--from', '-', ...(rules === null ? [] : ['--rules', rules])],
   ];
 }

@@ -42,7 +42,7 @@ function judgePorts({ instance, layout }: PlacedInstance, host: HostFacts): read
           target,
           port.port,
           `port ${port.port} (${port.name}) is in use by ${describeProcess(listener, host.clockMs)}, which fams-ops did not start`,
-          `If this is a manually started ${component} of this cluster, leave it running; fams-ops does not manage it. Otherwise ask ${listener.user} about the process, or give ${component} a different port under ${port.metrics ? 'metrics' : 'ports'}: in the inventory.`,
+          `If this is a manually started ${component} of this cluster, leave it running; fams-ops does not manage it. Otherwise ask ${listener.user} about the process, or give ${component} a different port under ${port.inventoryKey ?? (port.metrics ? 'metrics' : 'ports')}: in the inventory.`,
         ),
       ),
     );

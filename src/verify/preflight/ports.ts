@@ -39,7 +39,7 @@ const mayBelongTo = (socket: ListeningSocket, service: ServiceFacts | undefined,
 
 function portConflicts(host: HostFacts, { instance, layout }: PlacedInstance): readonly Finding[] {
   const service = host.services[instance.component];
-  return layout.ports.flatMap(({ name, address, port, metrics = false, webUi = false }) => {
+  return layout.ports.flatMap(({ name, address, port, metrics = false, webUi = false, inventoryKey }) => {
     const holders = host.listeners.filter((listener) => listener.port === port && conflictsWithAddress(listener, address, host));
     const isHeldBy = (owner: ServiceFacts | undefined): boolean => holders.some((one) => mayBelongTo(one, owner, host));
     // A running service may be about to get this port, and would fail after its restart. Spark's web UIs take the next port instead.
@@ -48,7 +48,7 @@ function portConflicts(host: HostFacts, { instance, layout }: PlacedInstance): r
     if (holder === undefined || isHeldBy(service) || (service?.state === 'running' && isFreeForRestart)) return [];
     const fix = metrics
       ? 'Choose a free port with metrics.brokerPort or metrics.quorumPort in the inventory.'
-      : `Ask ${holder.user} about the process; fams-ops does not take over a manually installed ${instance.component}. If it is something else, stop it the way it was started, or set ${instance.component}.ports.${name} to another port.`;
+      : `Ask ${holder.user} about the process; fams-ops does not take over a manually installed ${instance.component}. If it is something else, stop it the way it was started, or set ${inventoryKey ?? `${instance.component}.ports.${name}`} to another port.`;
     return [crit(host.host, port, `port ${port} (${instance.component} ${name}) is in use by ${describeProcess(holder)}`, fix)];
   });
 }

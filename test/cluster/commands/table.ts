@@ -12,6 +12,7 @@ import type { Row } from './row.js';
 import { SERVICE_ROWS } from './service-rows.js';
 import { STREAMING_ROWS } from './streaming-rows.js';
 import { TOPIC_ROWS } from './topic-rows.js';
+import { HOT_LIST_ROWS } from './hot-list-rows.js';
 
 const ROWS = [
   ...BUILD_ROWS,
@@ -21,6 +22,7 @@ const ROWS = [
   ...CONNECTOR_ROWS,
   FAILOVER_ROW,
   ...APPLICATION_ROWS,
+  ...HOT_LIST_ROWS,
   ...CHANGE_ROWS,
   ...SERVICE_ROWS,
   ...INSPECTION_ROWS,

@@ -28,6 +28,7 @@ import type { WhatifResult } from '../../../src/flows/whatif.js';
 import type { ConnectorSummary } from '../../../src/connect/checks/health/summary.js';
 import type { ResetResult } from '../../../src/applications/flows/reset.js';
 import type { ApplicationsResult } from '../../../src/applications/flows/list.js';
+import type { HotResetResult } from '../../../src/streaming/flows/hot/reset.js';
 
 interface Results {
   backup: BackupResult;
@@ -39,6 +40,7 @@ interface Results {
   exec: ExecResult;
   failover: FailoverResult;
   feed: FeedResult;
+  'hot reset': HotResetResult;
   firewall: FirewallResult;
   applications: ApplicationsResult;
   'applications reset': ResetResult;

@@ -1,8 +1,10 @@
 // Headless Chromium that can reach only this machine and records errors and requests.
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from 'playwright-core';
+import type { Bed } from '../bed/bed.js';
 
 export { findInPath } from '../../../scripts/tools.mjs';
 
@@ -18,6 +20,14 @@ export interface Browsing {
   /** All requested URLs. */
   readonly requests: readonly string[];
   close(): Promise<void>;
+}
+
+/** Writes a script that runs Chromium in the operator's network of a test bed. @returns its path */
+export function chromiumInBed({ dir }: Pick<Bed, 'dir'>, executablePath: string): string {
+  const wrapper = join(dir, 'chromium');
+  const bed = fileURLToPath(new URL('../../testbed/bed', import.meta.url));
+  writeFileSync(wrapper, `#!/bin/sh\nBED='${dir}' exec '${bed}' op '${executablePath}' "$@"\n`, { mode: 0o755 });
+  return wrapper;
 }
 
 export async function browse(url: string, executablePath: string): Promise<Browsing> {

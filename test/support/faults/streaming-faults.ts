@@ -52,14 +52,11 @@ async function deleteTopic(scene: StreamingFaultContext, topic: string): Promise
   await waitForDeletion(scene, topic);
 }
 
-/** Runs the reset command from the calculator's message verbatim, over SSH as the service user. */
-async function resetAsInstructed(scene: StreamingFaultContext): Promise<void> {
-  const [, host, command] = /in the topic: on (\S+) type `([^`]*)`, then "fams-ops start calculator"/.exec(scene.reason) ?? [];
-  if (command === undefined) throw new Error(`no command in: ${scene.reason}`);
-  if (host !== scene.bed.address(HOST)) throw new Error(`unexpected host: ${String(host)}`);
-  const typed = await scene.bed.ssh(HOST, [command], { timeoutMs: 60_000 });
-  if (typed.code !== 0) throw new Error(`${command}: exit ${typed.code}: ${typed.stdout}${typed.stderr}`);
-  await scene.fams.succeed('start', 'calculator');
+/** Runs the command with which the calculator's message ends. */
+async function resetAsInstructed({ reason, fams }: StreamingFaultContext): Promise<void> {
+  const [, command] = /in the topic, run "fams-ops ([^"]*)"/.exec(reason) ?? [];
+  if (command === undefined) throw new Error(`no command in: ${reason}`);
+  await fams.succeed(...command.split(' '), '--yes');
 }
 
 /** About 1,000 incompressible bytes. */

@@ -125,18 +125,3 @@ it('creates the parent directory of every file', () => {
     for (const { record } of bundles) expect(created).toContain(record.slice(0, record.lastIndexOf('/')));
   }
 });
-
-it('gives the calculator the location of the ZooKeeper shell, even on another host', () => {
-  const resolved = resolvedFor({
-    hosts: [
-      { address: '10.0.0.1', home: '/srv/it is here', roles: ['zookeeper', 'kafka'] },
-      { address: '10.0.0.2', roles: ['calculator'] },
-    ],
-  });
-  const { files } = layoutOf(resolved, 'calculator', '10.0.0.2');
-  expect(files.find(({ path }) => path.endsWith('calculator.properties'))?.text.match(/^tools\..*$/gm)).toEqual([
-    'tools.host=10.0.0.1',
-    "tools.env='/srv/it is here/.fams-ops/fams/conf/tools.env'",
-    "tools.shell='/srv/it is here/kafka_2.10-0.8.2.1/bin/zookeeper-shell.sh'",
-  ]);
-});

@@ -7,6 +7,9 @@ import { calculatorSnapshot } from '../../../src/streaming/calculator/checks/sna
 import { producerSends } from '../../../src/streaming/producer/checks/sends.js';
 import type { ServiceFacts } from '../../../src/model/facts.js';
 import { COUNTING, PRODUCING, reportLines, STANDBY, streamingCluster } from '../../support/fixtures/evidence-streaming.js';
+import { calculatorRecords } from '../../../src/streaming/calculator/checks/records.js';
+import { calculatorPublish, type PublishedList } from '../../../src/streaming/calculator/checks/publish.js';
+import { read } from '../../support/fixtures/evidence.js';
 
 const STOPPED: Partial<ServiceFacts> = { state: 'stopped', pid: null };
 
@@ -82,6 +85,41 @@ describe('calculator.lag', () => {
       'warn a/calculator lag is 1000006 records; partition 1 needs 6 batches of 200000 records to catch up',
     );
     expect(lag(undefined)).toMatch(/^unknown a\/calculator/);
+  });
+});
+
+describe('calculator.records', () => {
+  const records = (change: object): string | undefined => reportLines(calculatorRecords, { jobs: { a: { ...COUNTING, ...change } } })[0];
+
+  it('warns with an example if most of the latest records are malformed, whatever the day was like', () => {
+    expect(records({ records: 90_000, recent: { records: 1000, malformed: 501, example: 'a\n"b"' } })).toBe(
+      String.raw`warn a/calculator 501 of the last 1000 records are malformed, such as "a\n\"b\""`,
+    );
+    expect(records({ malformed: 90_000, recent: { records: 1000, malformed: 500 } })).toMatch(/^ok /);
+  });
+
+  it("judges the day's records after a restart, with the late and the filtered ones", () => {
+    expect(records({ malformed: 30, recent: { records: 1, malformed: 0 } })).toMatch(/^warn .* 30 of today's 37 records are malformed$/);
+    expect(records({ malformed: 30, late: 10, filtered: { error: 3, static: 10 } })).toBe(
+      'ok a/calculator today: 7 counted, 13 filtered (10 static, 3 error), 10 late, 30 malformed',
+    );
+  });
+});
+
+describe('calculator.publish', () => {
+  const { cluster } = streamingCluster;
+  const calculator = { ...cluster.streaming.calculator, publish: { port: 8091, origins: [] } };
+  const want = { ...streamingCluster, cluster: { ...cluster, streaming: { ...cluster.streaming, calculator } } };
+  const served = { time: '2026-11-23T10:00:08Z', pages: 3 };
+  const unavailable = { status: 503, reason: 'HTTP 503 without a list' };
+
+  it.each<[PublishedList, PublishedList, RegExp]>([
+    [served, served, /^ok a.* serves 3 pages.*\nok b/],
+    [served, unavailable, /^ok a.*\nwarn b.* answers 503$/],
+    [{ status: null, reason: 'refused' }, unavailable, /^crit a.* on port 8091: refused\ncrit b/],
+  ])('judges the responses %j and %j', (a, b, expected) => {
+    const published = new Map(Object.entries({ a: read(a), b: read(b) }));
+    expect(reportLines(calculatorPublish, { want, published }).join('\n')).toMatch(expected);
   });
 });
 

@@ -35,6 +35,9 @@ const COLUMN_NAMES: Readonly<Record<string, Field>> = {
 /** A line longer than this is assumed to be neither a CSV header nor a page view. */
 const MAX_LINE_LENGTH = 1 << 16;
 
+/** Such lines have commas and semicolons, but are no table. The producer reads them, or names the format that they need. */
+const LOG_LINE_OR_JSON = /^\s*\{\s*"|\[\d\d\/\w{3}\/\d{4}:[\d:]{8} [-+]\d{4}\] "/;
+
 /** @param maxRows -1 for all rows. @throws CsvError CSV_QUOTE_NOT_CLOSED */
 export const parseCsvRows = (text: string, delimiter: string, maxRows = -1): string[][] =>
   parse(text, {
@@ -50,6 +53,7 @@ export const parseCsvRows = (text: string, delimiter: string, maxRows = -1): str
 /** Null if the line is neither a header nor a page view. @throws AppError USAGE if a header lacks or repeats a required column */
 export function detectInputFormat(line: string, lineNumber: number): 'bars' | CsvLayout | null {
   if (line.length > MAX_LINE_LENGTH) return null;
+  if (LOG_LINE_OR_JSON.test(line)) return 'bars';
   for (const delimiter of DELIMITERS) {
     if (delimiter === PIPE && isNativeFormat(line)) return 'bars';
     const cells = cellsOf(line, delimiter);

@@ -1,12 +1,10 @@
 import type { LiveCluster } from '../../../model/live.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
-import { spark13Generation } from '../../spark/1.3/generation.js';
-import { sparkGenerationOf } from '../../spark/generations.js';
 import { AppError } from '../../../errors/app-error.js';
 import { withZooKeeper } from '../../../wire/zookeeper/with-zookeeper.js';
 import { parseCalculatorEpoch } from '../document.js';
 import { ensembleEndpoints } from '../../../kafka/live.js';
-import { calculatorZnodePath } from '../../calculator/commit.js';
+import { calculatorZnodePath, commitsToZooKeeper } from '../../calculator/commit.js';
 
 /**
  * The highest fencing epoch that a genuine hot list (the calculator's page ranking) can have. With Spark 4 there is no limit: ACLs protect
@@ -14,9 +12,7 @@ import { calculatorZnodePath } from '../../calculator/commit.js';
  * @throws AppError WIRE_FAILED if the epoch cannot be read in time
  */
 export async function readMaxCalculatorEpoch(resolved: ResolvedCluster, live: LiveCluster, deadlineMs: number): Promise<number> {
-  return sparkGenerationOf(resolved.cluster) === spark13Generation
-    ? readCalculatorEpoch(resolved, live, deadlineMs)
-    : Number.MAX_SAFE_INTEGER;
+  return commitsToZooKeeper(resolved.cluster) ? readCalculatorEpoch(resolved, live, deadlineMs) : Number.MAX_SAFE_INTEGER;
 }
 
 /**

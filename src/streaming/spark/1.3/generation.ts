@@ -1,7 +1,6 @@
 // Support for Spark 1.3.1, which is used with Kafka 0.8 and ZooKeeper.
 import type { SparkGeneration } from '../../../model/spark-generation.js';
 import { addOpensOptions, JAVA_THAT_WARNS, NO_WARNINGS_OPTIONS } from '../jdk-internals.js';
-import { zookeeperCommitConfig } from '../../calculator/commit.js';
 import { spark13ConfigKeys } from './keys.js';
 import type { JavaFacts } from '../../../model/facts.js';
 
@@ -56,5 +55,4 @@ export const spark13Generation: SparkGeneration = {
   hasLegacyClient: true,
   brokerPort: 'broker',
   clientFilesOf: () => null,
-  commitLines: zookeeperCommitConfig,
 };

@@ -1,5 +1,8 @@
 package fams.streaming;
 
+import fams.publish.PublishSettings;
+import fams.records.Rules;
+import java.net.InetSocketAddress;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 
@@ -26,6 +29,9 @@ abstract class BaseCalculatorSettings {
   final String driverHost;
   final long uiPort;
   final String localDir;
+  final Rules rules;
+  /** Null without `publish`. */
+  final PublishSettings publish;
 
   BaseCalculatorSettings(Settings settings) {
     host = settings.text("host");
@@ -50,14 +56,15 @@ abstract class BaseCalculatorSettings {
     driverHost = settings.text("driver.host");
     uiPort = settings.integer("ui.port", 0, 65_535);
     localDir = settings.text("local.dir");
+    rules = settings.text("rules.file", "").isEmpty() ? Rules.DEFAULT : Rules.of(settings.fileContent("rules.file"));
+    publish = settings.text("publish.port", "").isEmpty() ? null : publishSettingsOf(settings);
   }
 
-  /** The step that makes the next calculator discard the totals. */
-  abstract String resetStep();
-
-  /** The remedy for errors that only a reset of the totals can fix. */
-  final String resetInstructions() {
-    return "To discard the totals and recount the records now in the topic: " + resetStep() + ", then \"fams-ops start calculator\".";
+  private PublishSettings publishSettingsOf(Settings settings) {
+    int port = (int) settings.integer("publish.port", 0, 65_535);
+    return new PublishSettings(
+        new InetSocketAddress(settings.text("publish.address"), port), settings.list("publish.origins"), settings.list("publish.peers"),
+        settings.fileContent("publish.script"), intervalMs);
   }
 
   private static ZoneId zoneOf(String name) {

@@ -61,11 +61,11 @@ abstract class BaseSnapshotStore {
     long startNs = System.nanoTime();
     byte[] bytes = SnapshotCodec.write(snapshot);
     long serializationMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-    if (bytes.length > settings.snapshotMaxBytes) throw tooLarge(snapshot, bytes.length, "the limit is " + settings.snapshotMaxBytes);
+    if (bytes.length > settings.snapshotMaxBytes) throw new SnapshotTooLarge(tooLarge(snapshot, bytes.length, "the limit is " + settings.snapshotMaxBytes));
     try {
       committedOffset = writeSnapshot(bytes, ranking);
     } catch (RecordTooLargeException e) {
-      throw tooLarge(snapshot, bytes.length, "the brokers rejected it as too large");
+      throw new FatalException(tooLarge(snapshot, bytes.length, "the brokers rejected it as too large"));
     }
     return serializationMs;
   }
@@ -90,21 +90,29 @@ abstract class BaseSnapshotStore {
   }
 
   final String missingSnapshot(long offset) {
-    return describe(offset) + " is missing. " + settings.resetInstructions();
+    return describe(offset) + " is missing. " + Recovery.RESET_INSTRUCTIONS;
   }
 
   final FatalException corruptSnapshot(long offset, IOException cause) {
-    return new FatalException(describe(offset) + " is corrupt: " + cause.getMessage() + ". " + settings.resetInstructions());
+    return new FatalException(describe(offset) + " is corrupt: " + cause.getMessage() + ". " + Recovery.RESET_INSTRUCTIONS);
   }
 
   private String describe(long offset) {
     return "the committed snapshot (" + settings.snapshotTopic + "/" + PARTITION + ", offset " + offset + ")";
   }
 
-  private static FatalException tooLarge(Snapshot snapshot, int bytes, String limit) {
-    return new FatalException(
-        "the snapshot of " + snapshot.day + " (" + snapshot.pages.size() + " pages) has " + bytes + " bytes, but " + limit
-            + ": raise message.max.bytes on the brokers, or check the input for unintended page names. No data is lost: the calculator "
-            + "resumes from the previous snapshot");
+  private static String tooLarge(Snapshot snapshot, int bytes, String limit) {
+    return "the snapshot of " + snapshot.day + " (" + snapshot.pages.size() + " pages) has " + bytes + " bytes, but " + limit
+        + ": raise message.max.bytes on the brokers, or check the input for unintended page names. No data is lost: the calculator "
+        + "resumes from the previous snapshot";
+  }
+
+  /** Nothing was sent, so the commit can be repeated with a smaller snapshot. */
+  static final class SnapshotTooLarge extends FatalException {
+    private static final long serialVersionUID = 1L;
+
+    SnapshotTooLarge(String message) {
+      super(message);
+    }
   }
 }

@@ -1,5 +1,7 @@
 package fams.streaming;
 
+import fams.publish.PublicList;
+import fams.records.Rules;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -9,12 +11,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.log4j.Logger;
 
 /**
- * Processes batches on the driver, one at a time: adds the executors' sums to the day's totals, commits, and publishes the ranking. A whole
- * batch belongs to the day of its batch time. A failed batch exits the process, because Spark would skip it and continue with the next.
+ * Processes batches on the driver, one at a time: adds the executors' sums to the day's totals, commits, and publishes the ranking. A record
+ * without a time belongs to the day of its batch time. A failed batch exits the process, because Spark would skip it and continue with the next.
  */
 final class BatchProcessor {
   private static final Logger LOG = Logger.getLogger(BatchProcessor.class);
@@ -27,6 +31,7 @@ final class BatchProcessor {
   private final BaseSnapshotStore store;
   private final CalculatorStatus status;
   private final JobExit jobExit;
+  private final Consumer<PublicList> publisher;
   private final ReentrantLock batchLock = new ReentrantLock();
   private final SnapshotSchedule schedule = new SnapshotSchedule();
   private final Totals totals;
@@ -36,11 +41,14 @@ final class BatchProcessor {
 
   /** Runs a Spark job that sums the records in [from, next) of each partition. */
   interface Aggregator {
-    List<Sums> aggregate(Map<Integer, Long> from, Map<Integer, Long> next);
+    List<Sums> aggregate(Map<Integer, Long> from, Map<Integer, Long> next, Counting counting);
   }
 
-  BatchProcessor(Snapshot start, CalculatorSettings settings, BaseSnapshotStore store, CalculatorStatus status, JobExit jobExit) {
-    this.totals = new Totals(start, settings.weights, settings.top);
+  /** @param publisher receives each list after its commit, and must not block; null without `publish` */
+  BatchProcessor(
+      Snapshot start, CalculatorSettings settings, BaseSnapshotStore store, CalculatorStatus status, JobExit jobExit, Consumer<PublicList> publisher) {
+    this.totals = new Totals(start, settings.weights, settings.top, settings.rules.readsPublicInput() ? new PageLimit(settings.weights, 1) : null);
+    this.publisher = publisher;
     this.settings = settings;
     this.store = store;
     this.status = status;
@@ -74,7 +82,7 @@ final class BatchProcessor {
     if (next.equals(start.next)) return next;
     status.setState("starting", "replaying the records after the last snapshot");
     // These records belong to the snapshot's day, whatever the date is now: every new day starts with a snapshot.
-    totals.add(totals.batchMs(), start.day, next, aggregate(aggregator, start.next, next));
+    totals.add(totals.batchMs(), start.day, next, aggregate(aggregator, start, next, start.day));
     status.setState("starting", null);
     return next;
   }
@@ -87,7 +95,7 @@ final class BatchProcessor {
     stopping = true;
     if (!batchLock.tryLock(timeoutMs, TimeUnit.MILLISECONDS)) return false;
     try {
-      if (dirty) commit(null);
+      if (dirty) commit(() -> null);
     } catch (Exception failure) {
       LOG.warn("could not commit a final snapshot; the next start replays from the previous one: " + JobExit.reasonOf(failure));
     }
@@ -105,8 +113,10 @@ final class BatchProcessor {
     String day = dayOf(batchTime, settings.zone, before.day);
     boolean newDay = !day.equals(before.day);
     boolean changed = newDay || !next.equals(before.next);
+    long evictionsBefore = totals.evictions();
     if (changed) {
-      List<Sums> sums = aggregate(aggregator, before.next, next);
+      List<Sums> sums = aggregate(aggregator, before, next, day);
+      status.recordsRead(sums);
       // If add() fails halfway, stop() must not commit the totals.
       dirty = false;
       totals.add(batchTime, day, next, sums);
@@ -115,35 +125,47 @@ final class BatchProcessor {
     }
     // A new day is committed even without records, or the hot list would keep showing yesterday.
     boolean snapshotDue = newDay || store.requiresSnapshot() || changed && schedule.isDue();
+    // A replay would evict other pages, and so change a published ranking.
+    snapshotDue |= totals.evictions() > evictionsBefore;
     boolean recent = System.currentTimeMillis() - batchTime < MAX_EMPTY_BATCH_AGE_INTERVALS * settings.intervalMs;
     if (snapshotDue || changed || recent) {
+      if (snapshotDue) commit(() -> rankingRecord(batchTime));
+      else if (changed) store.commitOffsets(batchTime, totals.position(), rankingRecord(batchTime));
+      else store.publish(rankingRecord(batchTime));
       Ranking ranking = new Ranking(totals.position(), totals.top());
-      ProducerRecord<byte[], byte[]> record = toRecord(ranking, batchTime);
-      if (snapshotDue) commit(record);
-      else if (changed) store.commitOffsets(batchTime, totals.position(), record);
-      else store.publish(record);
+      if (publisher != null) publisher.accept(ranking.toPublicList(batchTime, totals.previousList()));
       LOG.info(ranking.toLogText(batchTime));
     } else store.checkNotFenced();
     status.batchCompleted(totals.position(), batchTime, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs));
   }
 
-  private void commit(ProducerRecord<byte[], byte[]> ranking) throws Exception {
-    schedule.snapshotWritten(store.commit(totals.snapshot(store.epoch()), ranking));
-    dirty = false;
+  private void commit(Supplier<ProducerRecord<byte[], byte[]>> ranking) throws Exception {
+    for (dirty = true; dirty; ) {
+      try {
+        schedule.snapshotWritten(store.commit(totals.snapshot(store.epoch(), publisher != null), ranking.get()));
+        dirty = false;
+      } catch (BaseSnapshotStore.SnapshotTooLarge failure) {
+        if (!totals.evict()) throw failure;
+      }
+    }
     status.snapshotCommitted(totals.batchMs(), store.committedOffset());
   }
 
   /** The key is the batch time, so that consumers can detect duplicates. */
-  private ProducerRecord<byte[], byte[]> toRecord(Ranking ranking, long batchTime) {
+  private ProducerRecord<byte[], byte[]> rankingRecord(long batchTime) {
+    Ranking ranking = new Ranking(totals.position(), totals.top());
     byte[] key = Long.toString(batchTime).getBytes(StandardCharsets.UTF_8);
     return new ProducerRecord<>(settings.outputTopic, 0, key, ranking.json(store.epoch(), batchTime).getBytes(StandardCharsets.UTF_8));
   }
 
-  private List<Sums> aggregate(Aggregator aggregator, Map<Integer, Long> from, Map<Integer, Long> next) throws Exception {
-    if (next.equals(from)) return Collections.emptyList();
+  private List<Sums> aggregate(Aggregator aggregator, DaySummary before, Map<Integer, Long> next, String day) throws Exception {
+    if (next.equals(before.next)) return Collections.emptyList();
+    Counting counting = settings.rules == Rules.DEFAULT ? null : new Counting(settings.rules, settings.weights, next.size(), day, before.day);
     return Retry.withTimeout(RETRY_TIMEOUT_MS, this::reportRetry, () -> {
       if (stopping) throw new InterruptedException("the calculator is stopping");
-      return aggregator.aggregate(from, next);
+      List<Sums> sums = aggregator.aggregate(before.next, next, counting);
+      if (counting == null || sums.stream().allMatch(Sums::knowsRules)) return sums;
+      throw new IllegalStateException("a Spark worker has an older release of fams-ops, which ignores the formats: run \"fams-ops launch\"");
     });
   }
 

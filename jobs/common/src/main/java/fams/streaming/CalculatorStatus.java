@@ -1,6 +1,7 @@
 package fams.streaming;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +13,7 @@ final class CalculatorStatus {
   private static final long MAX_WRITE_INTERVAL_MS = 3000;
   private final StateFile file;
   private final long intervalMs;
+  private final MalformedShare recent = new MalformedShare();
   private String state = "starting";
   private String reason;
   private boolean finished;
@@ -84,6 +86,10 @@ final class CalculatorStatus {
     dirty = true;
   }
 
+  synchronized void recordsRead(List<Sums> batch) {
+    recent.add(batch);
+  }
+
   synchronized void setEndOffsets(Map<Integer, Long> latest) {
     endOffsets = latest;
   }
@@ -110,6 +116,7 @@ final class CalculatorStatus {
     if (position != null) {
       if (!endOffsets.isEmpty()) json.put("lag", lag());
       json.put("records", position.records).put("malformed", position.malformed).put("pages", position.pages);
+      DaySummary.putSkipped(json, position.skipped).raw("recent", recent.json());
     }
     if (snapshotMs > 0) json.put("snapshotAt", Timestamps.iso(snapshotMs));
     if (snapshotOffset >= 0) json.put("snapshotOffset", snapshotOffset);

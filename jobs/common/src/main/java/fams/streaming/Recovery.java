@@ -6,6 +6,9 @@ import java.util.TreeMap;
 
 /** Checks the committed snapshot against the input topic and the clock before the calculator resumes from it. */
 final class Recovery {
+  /** The remedy for errors that only a reset of the totals can fix. */
+  static final String RESET_INSTRUCTIONS = "To discard the totals and recount the records now in the topic, run \"fams-ops hot reset --recount\".";
+
   private Recovery() {}
 
   /**
@@ -17,7 +20,7 @@ final class Recovery {
    */
   static Snapshot startingSnapshot(
       Snapshot last, Map<Integer, Long> processedOffsets, long epoch, String topic, Map<Integer, Long> earliest,
-      Map<Integer, Long> latest, String resetInstructions) {
+      Map<Integer, Long> latest) {
     if (last == null) return Snapshot.empty(epoch, earliest);
     Map<Integer, Long> added = new TreeMap<>();
     for (Map.Entry<Integer, Long> entry : earliest.entrySet()) {
@@ -29,18 +32,18 @@ final class Recovery {
       if (processed < logStart)
         throw new FatalException(
             logStart - processed + " records were deleted before they were counted: " + partitionName + " was processed up to offset " + processed
-                + ", but its log start offset is " + logStart + ". Raise the topic's retention. " + resetInstructions);
+                + ", but its log start offset is " + logStart + ". Raise the topic's retention. " + RESET_INSTRUCTIONS);
       // A newly elected leader can briefly report an end offset that is too low.
       long end = processedOffsets.getOrDefault(entry.getKey(), processed);
       if (end > latest.getOrDefault(entry.getKey(), 0L))
         throw new FatalException.AfterRetries(
             partitionName + " was processed up to offset " + end + ", but its end offset is " + latest.get(entry.getKey())
-                + ": the topic was deleted and recreated, or has lost records. " + resetInstructions);
+                + ": the topic was deleted and recreated, or has lost records. " + RESET_INSTRUCTIONS);
     }
     for (Integer partition : last.next.keySet())
       if (!earliest.containsKey(partition))
         throw new FatalException.AfterRetries(
-            topic + "/" + partition + " is in the snapshot but does not exist: the topic was recreated with fewer partitions. " + resetInstructions);
+            topic + "/" + partition + " is in the snapshot but does not exist: the topic was recreated with fewer partitions. " + RESET_INSTRUCTIONS);
     return last.withPartitions(added);
   }
 
@@ -48,9 +51,9 @@ final class Recovery {
    * The day never moves backwards, so one batch with a clock far in the future would block the daily reset until that date.
    * @throws FatalException if the snapshot's day is later than tomorrow
    */
-  static void checkDay(String day, LocalDate today, String resetInstructions) {
+  static void checkDay(String day, LocalDate today) {
     if (day.isEmpty() || !LocalDate.parse(day).isAfter(today.plusDays(1))) return;
     throw new FatalException("the snapshot is dated " + day + ", but this host's date is " + today
-        + ": correct the clock, or reset the totals if the clock is right. " + resetInstructions);
+        + ": correct the clock, or reset the totals if the clock is right. " + RESET_INSTRUCTIONS);
   }
 }

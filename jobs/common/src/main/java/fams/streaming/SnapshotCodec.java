@@ -23,9 +23,13 @@ import java.util.zip.GZIPOutputStream;
  * fams-popularity-3 EPOCH BATCH_TIME MALFORMED DAY
  * O PARTITION FROM NEXT
  * P RECORDS CLICKS STAY LIKES PAGE
+ * S RECORDS REASON
+ * D PARTITION DAY_START
+ * Y PREVIOUS_LIST
  * END
  * </pre>
- * The page name comes last because it can contain spaces. It cannot contain line breaks: see {@link PageView}.
+ * The page name comes last because it can contain spaces. It cannot contain line breaks: see {@link fams.records.PageView}.
+ * The lines S, D and Y are the {@link Snapshot.Details}; releases up to 0.8.0 neither write nor read them.
  */
 final class SnapshotCodec {
   private static final String MAGIC = "fams-popularity-3";
@@ -35,7 +39,8 @@ final class SnapshotCodec {
   private static final int BUFFER = 65536;
   /** Real snapshots compress about tenfold at best. */
   private static final long MAX_COMPRESSION_RATIO = 100;
-  private static final long MIN_SIZE_LIMIT = 1 << 20;
+  /** Above what {@link PageLimit} allows, because a scanner's URLs can compress better than that. */
+  private static final long MIN_SIZE_LIMIT = 48 << 20;
 
   private SnapshotCodec() {}
 
@@ -49,6 +54,9 @@ final class SnapshotCodec {
         Tally tally = entry.getValue();
         text.write(line("P", tally.records, tally.clicks, tally.stayMicros, tally.likes, entry.getKey()));
       }
+      for (Map.Entry<String, Long> entry : snapshot.details.skipped.entrySet()) text.write(line("S", entry.getValue(), entry.getKey()));
+      for (Map.Entry<Integer, Long> entry : snapshot.details.dayStart.entrySet()) text.write(line("D", entry.getKey(), entry.getValue()));
+      if (snapshot.details.previousList != null) text.write(line("Y", snapshot.details.previousList));
       text.write(line(END));
     }
     return bytes.toByteArray();
@@ -93,6 +101,9 @@ final class SnapshotCodec {
     Map<Integer, Long> from = new TreeMap<>();
     Map<Integer, Long> next = new TreeMap<>();
     Map<String, Tally> pages = new HashMap<>();
+    Map<String, Long> skipped = new TreeMap<>();
+    Map<Integer, Long> dayStart = new TreeMap<>();
+    String previousList = null;
     String line;
     for (line = lines.readLine(); line != null && !line.equals(END); line = lines.readLine()) {
       String[] fields = line.split(" ", 6);
@@ -103,14 +114,18 @@ final class SnapshotCodec {
         if (from.put(partition, start) != null) throw new IOException("duplicate partition " + partition);
       } else if (fields[0].equals("P")) {
         if (pages.put(fields[5], tally(fields)) != null) throw new IOException("duplicate page");
-      } else throw new IOException("unknown line type " + fields[0]);
+      } else if (fields[0].equals("S")) skipped.put(fields[2], number(fields[1], 0, Long.MAX_VALUE));
+      else if (fields[0].equals("D")) dayStart.put((int) number(fields[1], 0, Integer.MAX_VALUE), number(fields[2], 0, Long.MAX_VALUE));
+      else if (fields[0].equals("Y")) previousList = line.substring(2);
+      else throw new IOException("unknown line type " + fields[0]);
     }
     // Reading to the end also makes gzip verify its checksum.
     if (line == null || lines.readLine() != null || next.isEmpty()) throw new IOException("incomplete content");
     long epoch = number(header[1], 0, Snapshot.MAX_EPOCH);
     long malformed = number(header[3], 0, Long.MAX_VALUE);
     if (!header[4].isEmpty() && LocalDate.parse(header[4]).getYear() > 9999) throw new IOException("invalid date");
-    Snapshot snapshot = new Snapshot(epoch, number(header[2], 0, MAX_BATCH_TIME_MS), header[4], from, next, pages, malformed);
+    Snapshot.Details details = new Snapshot.Details(skipped, dayStart, previousList);
+    Snapshot snapshot = new Snapshot(epoch, number(header[2], 0, MAX_BATCH_TIME_MS), header[4], from, next, pages, malformed, details);
     checkRecordCount(snapshot);
     return snapshot;
   }

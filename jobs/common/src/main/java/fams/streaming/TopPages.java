@@ -13,7 +13,7 @@ import java.util.TreeSet;
  * rescans all pages only when fewer than N remain.
  */
 final class TopPages {
-  private static final Comparator<Ranked> BEST_FIRST =
+  static final Comparator<Ranked> BEST_FIRST =
       Comparator.comparingDouble((Ranked ranked) -> -ranked.popularity).thenComparing(ranked -> ranked.page);
   private final Weights weights;
   private final int topN;

@@ -1,8 +1,11 @@
 package fams.streaming;
 
+import fams.records.Skip;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The running totals of the day, for exactly the records in [from, next) of each partition. The cost of a batch depends only on the pages
@@ -10,20 +13,37 @@ import java.util.Map;
  */
 final class Totals {
   private final TopPages top;
+  private final PageLimit limit;
+  private final Map<String, Long> skipped;
   private Map<String, Tally> pages;
-  private DaySummary position;
+  private String day;
+  private Map<Integer, Long> from;
+  private Map<Integer, Long> next;
+  private Map<Integer, Long> dayStart;
+  private String previousList;
+  private long records;
+  private long malformed;
   private long batchMs;
+  private long evictions;
 
-  Totals(Snapshot start, Weights weights, int topN) {
+  /** @param limit null for any number of pages */
+  Totals(Snapshot start, Weights weights, int topN, PageLimit limit) {
+    this.limit = limit;
     top = new TopPages(weights, topN);
-    pages = new HashMap<>(start.pages);
-    position = start.position();
+    pages = new HashMap<>();
+    skipped = new TreeMap<>(start.details.skipped);
+    day = start.day;
+    from = start.from;
+    next = start.next;
+    dayStart = start.details.dayStart;
+    previousList = start.details.previousList;
+    malformed = start.malformed;
     batchMs = start.batchMs;
-    pages.forEach(top::put);
+    start.pages.forEach(this::add);
   }
 
   DaySummary position() {
-    return position;
+    return new DaySummary(day, from, next, records, malformed, pages.size(), skipped);
   }
 
   /** The time of the last batch. */
@@ -35,37 +55,73 @@ final class Totals {
     return top.list(pages);
   }
 
+  /** The final list of the day before, as JSON; null if there is none. */
+  String previousList() {
+    return previousList;
+  }
+
+  /** How often pages have been evicted. */
+  long evictions() {
+    return evictions;
+  }
+
   /**
-   * Adds one batch. On a new day, the totals restart from zero at the offsets where the previous day ended.
+   * Adds one batch. On a new day, the totals restart from zero at the offsets where the previous day ended. That day stays open while a
+   * backlog has records for it and none for today.
    * @throws FatalException if a total overflows, which leaves the totals inconsistent
    */
-  void add(long time, String today, Map<Integer, Long> next, Iterable<Sums> sums) {
-    boolean newDay = !today.equals(position.day);
-    if (newDay) {
-      pages = new HashMap<>();
-      top.clear();
-    }
-    long records = newDay ? 0 : position.records;
-    long malformed = newDay ? 0 : position.malformed;
+  void add(long time, String today, Map<Integer, Long> newNext, List<Sums> sums) {
+    for (Sums partial : sums) partial.previousDay().forEach(this::add);
+    boolean isBacklog = sums.stream().anyMatch(one -> !one.previousDay().isEmpty()) && sums.stream().allMatch(one -> one.pages().isEmpty());
+    if (!today.equals(day) && !isBacklog) begin(today);
     for (Sums partial : sums) {
       malformed += partial.malformed();
-      records += partial.lines() - partial.malformed();
+      partial.addSkippedTo(skipped);
       partial.pages().forEach(this::add);
     }
-    position = new DaySummary(today, newDay ? position.next : position.from, next, records, malformed, pages.size());
+    next = newNext;
     batchMs = time;
   }
 
+  private void begin(String today) {
+    previousList = Counting.follows(today, day) ? new Ranking(position(), top()).finalListJson() : null;
+    day = today;
+    from = next;
+    dayStart = Collections.emptyMap();
+    pages = new HashMap<>();
+    records = 0;
+    malformed = 0;
+    skipped.clear();
+    top.clear();
+    if (limit != null) limit.clear();
+  }
+
   private void add(String page, Tally tally) {
+    int before = pages.size();
     try {
       top.put(page, pages.merge(page, tally, Tally::plus));
     } catch (ArithmeticException e) {
       throw new FatalException("the totals of " + Json.quoted(page) + " overflow a 64-bit integer: " + pages.get(page));
     }
+    records += tally.records;
+    if (limit != null && pages.size() > before && limit.add(page)) evict();
+  }
+
+  /** Evicts the less popular half of the pages. @return false if there is no limit, or nothing is left to evict */
+  boolean evict() {
+    if (limit == null || pages.isEmpty()) return false;
+    long evicted = limit.evictHalf(pages);
+    records -= evicted;
+    skipped.merge(Skip.EVICTED.label, evicted, Long::sum);
+    evictions++;
+    top.clear();
+    pages.forEach(top::put);
+    return true;
   }
 
   /** The snapshot shares the page map, so it must be written before the next batch is added. */
-  Snapshot snapshot(long epoch) {
-    return new Snapshot(epoch, batchMs, position.day, position.from, position.next, pages, position.malformed);
+  Snapshot snapshot(long epoch, boolean withPreviousList) {
+    Snapshot.Details details = new Snapshot.Details(skipped, dayStart, withPreviousList ? previousList : null);
+    return new Snapshot(epoch, batchMs, day, from, next, pages, malformed, details);
   }
 }

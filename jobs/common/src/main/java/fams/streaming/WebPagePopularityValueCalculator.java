@@ -1,5 +1,6 @@
 package fams.streaming;
 
+import fams.publish.HotListServer;
 import java.time.LocalDate;
 import org.apache.log4j.Logger;
 
@@ -53,6 +54,7 @@ public final class WebPagePopularityValueCalculator {
   }
 
   private void consume() throws Exception {
+    HotListServer server = settings.publish == null ? null : HotListServer.start(settings.publish);
     store = SnapshotStore.create(settings, brokers, status, this::restart);
     // Acquire the lock before starting Spark, so that a standby holds no cores.
     Snapshot last = store.acquire(status);
@@ -69,7 +71,7 @@ public final class WebPagePopularityValueCalculator {
     store.connect();
     application.awaitExecutor(reason -> status.setState("waiting-for-cores", reason));
     status.setState("starting", null);
-    processor = new BatchProcessor(start, settings, store, status, jobExit);
+    processor = new BatchProcessor(start, settings, store, status, jobExit, server == null ? null : server::publish);
     application.subscribe(processor.replay(store.processedOffsets(), application), processor);
     new BatchWatchdog(settings, processor, application, status, jobExit).start();
     application.run();
@@ -83,11 +85,10 @@ public final class WebPagePopularityValueCalculator {
   private Snapshot recover(Snapshot last) throws Exception {
     status.setState("starting", null);
     brokers.await(settings.outputTopic, status::setReason);
-    String resetInstructions = settings.resetInstructions();
-    if (last != null) Recovery.checkDay(last.day, LocalDate.now(settings.zone), resetInstructions);
+    if (last != null) Recovery.checkDay(last.day, LocalDate.now(settings.zone));
     return Retry.withTimeout(Retry.STARTUP_TIMEOUT_MS, status::setReason, () -> Recovery.startingSnapshot(
         last, store.processedOffsets(), store.epoch(), settings.topic,
-        brokers.earliest(settings.topic), brokers.latest(settings.topic), resetInstructions));
+        brokers.earliest(settings.topic), brokers.latest(settings.topic)));
   }
 
   private void stop() {

@@ -28,7 +28,7 @@ public class EventFeedTest {
     File file = folder.newFile();
     Files.write(file.toPath(), text.getBytes(StandardCharsets.UTF_8));
     EventFeed feed = new EventFeed(perSecond, line -> sent.add(new String(line, StandardCharsets.UTF_8)));
-    feed.run(file.getPath());
+    feed.run(from(file.getPath()));
     return feed;
   }
 
@@ -60,6 +60,10 @@ public class EventFeedTest {
     assertNull(lines.next());
   }
 
+  private static ProducerArguments from(String path) {
+    return ProducerArguments.parse(new String[] {"producer.properties", "--from", path});
+  }
+
   private static InputStream text(String text) {
     return new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
   }
@@ -73,7 +77,7 @@ public class EventFeedTest {
 
   @Test
   public void missingInputFileIsFatal() {
-    assertThrows(FatalException.class, () -> new EventFeed(0, line -> {}).run("/nowhere/at/all"));
+    assertThrows(FatalException.class, () -> new EventFeed(0, line -> {}).run(from("/nowhere/at/all")));
   }
 
   @Test

@@ -7,7 +7,9 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.io.File;
+import fams.records.PageView;
 import java.nio.charset.StandardCharsets;
+import fams.records.PageView;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -55,9 +57,9 @@ public class EventGeneratorTest {
       PageView view = PageView.parse(line.getBytes(StandardCharsets.UTF_8));
       assertNotNull(line, view);
       pages.add(view.page);
-      clicks.add(view.tally.clicks);
-      likes.add(view.tally.likes);
-      longest = Math.max(longest, view.tally.stayMicros);
+      clicks.add(view.clicks);
+      likes.add((long) view.like);
+      longest = Math.max(longest, view.stayMicros);
     }
     assertEquals(100, pages.size());
     assertTrue(pages.contains("page1") && pages.contains("page100"));
@@ -71,7 +73,7 @@ public class EventGeneratorTest {
     Set<Long> clicks = new HashSet<>();
     int[] likes = new int[3];
     for (String line : lines(generator("seed=1", "clicks.min=3", "clicks.max=4", "stay.min=0.25", "stay.max=0.5", "like.minus=0", "like.plus=3"))) {
-      Tally tally = PageView.parse(line.getBytes(StandardCharsets.UTF_8)).tally;
+      Tally tally = Tally.of(PageView.parse(line.getBytes(StandardCharsets.UTF_8)));
       clicks.add(tally.clicks);
       likes[(int) tally.likes + 1]++;
       assertTrue(line, tally.stayMicros >= 250_000 && tally.stayMicros <= 500_000);

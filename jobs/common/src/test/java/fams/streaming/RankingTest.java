@@ -14,7 +14,7 @@ public class RankingTest {
   private static final Weights WEIGHTS = new Weights(0.8, 0.8, 1);
 
   private static Ranking of(Map<String, Tally> pages, int top) {
-    Totals totals = new Totals(new Snapshot(3, 0, "2026-11-23", SnapshotTest.offsets(1), SnapshotTest.offsets(9), pages, 2), WEIGHTS, top);
+    Totals totals = new Totals(new Snapshot(3, 0, "2026-11-23", SnapshotTest.offsets(1), SnapshotTest.offsets(9), pages, 2), WEIGHTS, top, null);
     return new Ranking(totals.position(), totals.top());
   }
 

@@ -14,7 +14,7 @@ public class RecoveryTest {
   private static final Snapshot LAST = new Snapshot(4, 1, "2026-11-23", offsets(0, 0), offsets(50, 60), Collections.emptyMap(), 0);
 
   private static Snapshot recover(Snapshot last, long[] earliest, long[] latest) {
-    return Recovery.startingSnapshot(last, Collections.emptyMap(), 5, "t", offsets(earliest), offsets(latest), "Do this.");
+    return Recovery.startingSnapshot(last, Collections.emptyMap(), 5, "t", offsets(earliest), offsets(latest));
   }
 
   @Test
@@ -40,7 +40,7 @@ public class RecoveryTest {
   @Test
   public void failsIfRetentionDeletedUnprocessedRecords() {
     FatalException deleted = assertThrows(FatalException.class, () -> recover(LAST, new long[] {0, 61}, new long[] {99, 99}));
-    assertTrue(deleted.getMessage(), deleted.getMessage().startsWith("1 records were deleted") && deleted.getMessage().endsWith("Do this."));
+    assertTrue(deleted.getMessage(), deleted.getMessage().startsWith("1 records were deleted") && deleted.getMessage().endsWith(Recovery.RESET_INSTRUCTIONS));
     assertFalse(deleted instanceof FatalException.AfterRetries);
     assertThrows(FatalException.class, () -> recover(LAST, new long[] {0, 0, 1}, new long[] {99, 99, 99}));
   }
@@ -53,16 +53,16 @@ public class RecoveryTest {
 
   @Test
   public void failsIfRecordsToReplayAreMissing() {
-    assertEquals(offsets(50, 60), Recovery.startingSnapshot(LAST, offsets(55, 60), 5, "t", offsets(0, 0), offsets(55, 60), "").next);
+    assertEquals(offsets(50, 60), Recovery.startingSnapshot(LAST, offsets(55, 60), 5, "t", offsets(0, 0), offsets(55, 60)).next);
     FatalException lost = assertThrows(
-        FatalException.AfterRetries.class, () -> Recovery.startingSnapshot(LAST, offsets(55, 60), 5, "t", offsets(0, 0), offsets(54, 60), ""));
+        FatalException.AfterRetries.class, () -> Recovery.startingSnapshot(LAST, offsets(55, 60), 5, "t", offsets(0, 0), offsets(54, 60)));
     assertTrue(lost.getMessage(), lost.getMessage().startsWith("t/0 was processed up to offset 55"));
   }
 
   @Test
   public void rejectsASnapshotDatedAfterTomorrow() {
-    Recovery.checkDay("", LocalDate.parse("2026-11-23"), "");
-    Recovery.checkDay("2026-11-24", LocalDate.parse("2026-11-23"), "");
-    assertThrows(FatalException.class, () -> Recovery.checkDay("2026-11-25", LocalDate.parse("2026-11-23"), ""));
+    Recovery.checkDay("", LocalDate.parse("2026-11-23"));
+    Recovery.checkDay("2026-11-24", LocalDate.parse("2026-11-23"));
+    assertThrows(FatalException.class, () -> Recovery.checkDay("2026-11-25", LocalDate.parse("2026-11-23")));
   }
 }

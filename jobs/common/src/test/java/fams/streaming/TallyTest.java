@@ -43,6 +43,6 @@ public class TallyTest {
   }
 
   static Sums sums(List<byte[]> lines) {
-    return new PartitionCount().call(lines.iterator()).iterator().next();
+    return new PartitionCount(null).call(lines.iterator()).iterator().next();
   }
 }

@@ -14,7 +14,7 @@ public class TotalsTest {
   private static final Sums ONE = TallyTest.sums(Arrays.asList("a|1|1|1".getBytes(StandardCharsets.UTF_8), "bad".getBytes(StandardCharsets.UTF_8)));
 
   private static Totals totals(Snapshot start) {
-    return new Totals(start, new Weights(1, 1, 1), 10);
+    return new Totals(start, new Weights(1, 1, 1), 10, null);
   }
 
   @Test
@@ -24,7 +24,7 @@ public class TotalsTest {
     DaySummary first = totals.position();
     totals.add(2000, DAY, offsets(4, 12), Collections.singletonList(ONE));
     assertEquals("the position before is as it was", Arrays.asList(2L, 2L, 3L), Arrays.asList(first.records, first.malformed, first.next.get(0)));
-    Snapshot snapshot = SnapshotCodec.read(SnapshotCodec.write(totals.snapshot(7)));
+    Snapshot snapshot = SnapshotCodec.read(SnapshotCodec.write(totals.snapshot(7, false)));
     assertEquals(Arrays.asList(7L, 2000L, 3L, 3L), Arrays.asList(snapshot.epoch, snapshot.batchMs, snapshot.records, snapshot.malformed));
     assertEquals(new Tally(3, 3, 3_000_000, 3), snapshot.pages.get("a"));
     assertEquals(offsets(0, 10), snapshot.from);

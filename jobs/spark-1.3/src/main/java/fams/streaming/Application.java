@@ -44,7 +44,7 @@ final class Application extends BaseApplication {
   @Override
   void warmUp(Map<Integer, Long> offsets) {
     byte[] line = {'p', '|', '1', '|', '1', '|', '1'};
-    streaming.sparkContext().parallelize(Collections.singletonList(line), 1).mapPartitions(new PartitionCount()).countAsync();
+    streaming.sparkContext().parallelize(Collections.singletonList(line), 1).mapPartitions(new PartitionCount(null)).countAsync();
   }
 
   @Override
@@ -55,7 +55,7 @@ final class Application extends BaseApplication {
       List<PartitionRange> ranges = new ArrayList<>();
       for (OffsetRange range : ((HasOffsetRanges) batch.rdd()).offsetRanges())
         ranges.add(new PartitionRange(range.partition(), range.fromOffset(), range.untilOffset()));
-      processor.process(ranges, time.milliseconds(), (from, next) -> sum(batch, from, next));
+      processor.process(ranges, time.milliseconds(), (from, next, counting) -> sum(batch, from, next, counting));
       return null;
     });
   }
@@ -71,19 +71,19 @@ final class Application extends BaseApplication {
   }
 
   @Override
-  public List<Sums> aggregate(Map<Integer, Long> from, Map<Integer, Long> next) {
+  public List<Sums> aggregate(Map<Integer, Long> from, Map<Integer, Long> next, Counting counting) {
     OffsetRange[] ranges = next.entrySet().stream()
         .map(entry -> OffsetRange.create(settings.topic, entry.getKey(), from.get(entry.getKey()), entry.getValue()))
         .toArray(OffsetRange[]::new);
     Class<byte[]> bytes = byte[].class;
     Class<DefaultDecoder> decoder = DefaultDecoder.class;
     Map<String, String> params = kafkaParams(BrokerList.reachable(settings.brokers));
-    return sum(KafkaUtils.createRDD(streaming.sparkContext(), bytes, bytes, decoder, decoder, params, ranges).values(), from, next);
+    return sum(KafkaUtils.createRDD(streaming.sparkContext(), bytes, bytes, decoder, decoder, params, ranges).values(), from, next, counting);
   }
 
   /** Kafka 0.8 has no transaction markers, so every offset must yield a record. */
-  private static List<Sums> sum(JavaRDD<byte[]> records, Map<Integer, Long> from, Map<Integer, Long> next) {
-    List<Sums> sums = records.mapPartitions(new PartitionCount()).collect();
+  private static List<Sums> sum(JavaRDD<byte[]> records, Map<Integer, Long> from, Map<Integer, Long> next, Counting counting) {
+    List<Sums> sums = records.mapPartitions(new PartitionCount(counting)).collect();
     long expected = next.entrySet().stream().mapToLong(entry -> entry.getValue() - from.get(entry.getKey())).sum();
     long actual = sums.stream().mapToLong(Sums::lines).sum();
     if (actual != expected) throw new IllegalStateException("the batch covers " + expected + " offsets but contained " + actual + " records");

@@ -7,27 +7,15 @@ final class CalculatorSettings extends BaseCalculatorSettings {
 
   final String zookeeper;
   final String root;
-  private final String toolsHost;
-  private final String toolsEnv;
-  private final String toolsShell;
 
   CalculatorSettings(Settings settings) {
     super(settings);
     zookeeper = settings.text("zookeeper.connect");
     root = settings.text("root");
-    toolsHost = settings.text("tools.host");
-    toolsEnv = settings.text("tools.env");
-    toolsShell = settings.text("tools.shell");
   }
 
   /** A record larger than the fetch size would block the consumer. snapshot.max.bytes reflects the brokers' record size limit. */
   int fetchBytes() {
     return Math.max(MIN_FETCH_BYTES, snapshotMaxBytes + FETCH_OVERHEAD_BYTES);
-  }
-
-  @Override
-  String resetStep() {
-    String server = zookeeper.split(",")[0];
-    return "on " + toolsHost + " type `. " + toolsEnv + "; echo create " + root + Fence.RESET_ZNODE + " yes | " + toolsShell + " " + server + "`";
   }
 }

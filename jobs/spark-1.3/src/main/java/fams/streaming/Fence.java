@@ -24,8 +24,8 @@ import org.apache.zookeeper.data.Stat;
  *     first increments the epoch, so every later commit of its predecessor fails. Checking the epoch before a write would not be enough,
  *     because the process can pause between check and write.
  * <li>`counted` holds the offsets processed since the committed snapshot: see {@link ProcessedOffsets}.
- * <li>`begin-anew` is created by the operator to reset the totals. The next calculator starts without a snapshot and deletes it. The
- *     operator cannot edit `commit` instead, because the ZooKeeper 3.4.6 shell does not accept spaces in values.
+ * <li>`begin-anew` resets the totals, as the error messages of releases up to 0.8.0 advise. The next calculator starts without a snapshot
+ *     and deletes it.
  * </ul>
  */
 final class Fence implements Watcher {

@@ -22,7 +22,7 @@ import org.junit.rules.TemporaryFolder;
 public class ApplicationTest {
   private static final String TEXTS =
       "host state.file zookeeper.connect root metadata.broker.list topic output.topic snapshot.topic master jar executor.memory driver.host "
-          + "local.dir tools.host tools.env tools.shell";
+          + "local.dir";
   private static final String NUMBERS =
       "snapshot.max.bytes interval.ms top weights.clicks weights.stay weights.like max.rate.per.partition cores ui.port";
 

@@ -18,11 +18,11 @@ import org.apache.spark.streaming.kafka010.OffsetRange;
 
 /** The calculator on Spark 4. The direct stream supplies only the offset ranges; {@link PartitionCount} reads the records. */
 final class Application extends BaseApplication {
-  private final PartitionCount count;
+  private final Map<String, Object> executorClient;
 
   Application(CalculatorSettings settings, Consumer<String> onEnd) {
     super(settings, conf(settings), onEnd);
-    this.count = new PartitionCount(ClientSettings.of(settings.brokers));
+    this.executorClient = ClientSettings.of(settings.brokers);
   }
 
   private static SparkConf conf(CalculatorSettings settings) {
@@ -34,7 +34,7 @@ final class Application extends BaseApplication {
   @Override
   void warmUp(Map<Integer, Long> offsets) {
     List<OffsetRange> empty = ranges(offsets, offsets);
-    streaming.sparkContext().parallelize(empty, empty.size()).map(count).countAsync();
+    streaming.sparkContext().parallelize(empty, empty.size()).map(new PartitionCount(executorClient, null)).countAsync();
   }
 
   @Override
@@ -62,9 +62,9 @@ final class Application extends BaseApplication {
   }
 
   @Override
-  public List<Sums> aggregate(Map<Integer, Long> from, Map<Integer, Long> next) {
+  public List<Sums> aggregate(Map<Integer, Long> from, Map<Integer, Long> next, Counting counting) {
     List<OffsetRange> ranges = ranges(from, next).stream().filter(range -> range.count() > 0).toList();
-    return streaming.sparkContext().parallelize(ranges, ranges.size()).map(count).collect();
+    return streaming.sparkContext().parallelize(ranges, ranges.size()).map(new PartitionCount(executorClient, counting)).collect();
   }
 
   private List<OffsetRange> ranges(Map<Integer, Long> from, Map<Integer, Long> next) {

@@ -5,17 +5,10 @@ final class CalculatorSettings extends BaseCalculatorSettings {
   /** The consumer group that elects the active calculator. */
   final String group;
   final String transactionalId;
-  private final String resetStep;
 
   CalculatorSettings(Settings settings) {
     super(settings);
     group = settings.text("group");
     transactionalId = settings.text("transactional.id");
-    resetStep = settings.text("begin.anew");
-  }
-
-  @Override
-  String resetStep() {
-    return resetStep;
   }
 }

@@ -1,5 +1,6 @@
 package fams.streaming;
 
+import fams.records.PageView;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,9 +18,11 @@ final class PartitionCount implements Function<OffsetRange, Sums> {
   /** Consumers are reused across batches, to keep their connections and prefetched records. */
   private static final Map<TopicPartition, KafkaConsumer<byte[], byte[]>> IDLE_CONSUMERS = new ConcurrentHashMap<>();
   private final HashMap<String, Object> client;
+  private final Counting counting;
 
   /** @param client from {@link ClientSettings} */
-  PartitionCount(Map<String, Object> client) {
+  PartitionCount(Map<String, Object> client, Counting counting) {
+    this.counting = counting;
     this.client = new HashMap<>(client);
     // The consumer prefetches only once its buffer is drained. Large polls let the next fetch overlap with processing.
     this.client.put("max.partition.fetch.bytes", 4 << 20);
@@ -31,9 +34,10 @@ final class PartitionCount implements Function<OffsetRange, Sums> {
     TopicPartition partition = range.topicPartition();
     KafkaConsumer<byte[], byte[]> cached = IDLE_CONSUMERS.remove(partition);
     KafkaConsumer<byte[], byte[]> consumer = cached == null ? CommittedRecords.consumer(client) : cached;
-    Sums sums = new Sums();
+    Sums sums = new Sums(counting);
     try {
-      CommittedRecords.read(consumer, partition, range.fromOffset(), range.untilOffset(), record -> sums.add(record.value()));
+      CommittedRecords.read(consumer, partition, range.fromOffset(), range.untilOffset(),
+          record -> sums.add(record.value(), record.timestamp() < 0 ? PageView.NO_TIME : record.timestamp()));
     } catch (RuntimeException failure) {
       consumer.close();
       throw failure;

@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicPartition;
  * <li>key `EPOCH HOST`: a full snapshot;
  * <li>key `EPOCH HOST OFFSET`: only the input offsets processed since the full snapshot at OFFSET.
  * </ul>
- * The operator resets the totals by producing the value `begin-anew` after the latest of these records.
+ * The value `begin-anew` after the latest of these records resets the totals, as the error messages of releases up to 0.8.0 advise.
  */
 final class SnapshotStore extends BaseSnapshotStore {
   private static final String RESET_COMMAND = "begin-anew";

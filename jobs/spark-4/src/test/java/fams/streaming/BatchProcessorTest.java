@@ -4,11 +4,15 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
+import fams.publish.PublicList;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.Test;
 
 public class BatchProcessorTest {
@@ -16,20 +20,21 @@ public class BatchProcessorTest {
   private static final long DAY_MS = 86_400_000;
   private final MockTopics topics = new MockTopics();
   private final List<String> failures = new ArrayList<>();
+  private final List<PublicList> published = new ArrayList<>();
 
   private static void process(BatchProcessor processor, long from, long until, long batchTime) {
     processor.process(List.of(new PartitionRange(0, from, until)), batchTime, BatchProcessorTest::aggregate);
   }
 
-  private BatchProcessor processor(SnapshotStore store, Snapshot start) throws Exception {
-    CalculatorSettings settings = MockTopics.settings();
+  private BatchProcessor processor(SnapshotStore store, Snapshot start, String... more) throws Exception {
+    CalculatorSettings settings = MockTopics.settings(more);
     return new BatchProcessor(start, settings, store,
-        new CalculatorStatus(settings.state, settings.intervalMs), new JobExit((state, reason) -> failures.add(reason)));
+        new CalculatorStatus(settings.state, settings.intervalMs), new JobExit((state, reason) -> failures.add(reason)), published::add);
   }
 
   /** Finds a record at every second offset, as if the others were transaction markers. */
-  private static List<Sums> aggregate(Map<Integer, Long> from, Map<Integer, Long> next) {
-    Sums sums = new Sums();
+  private static List<Sums> aggregate(Map<Integer, Long> from, Map<Integer, Long> next, Counting counting) {
+    Sums sums = new Sums(counting);
     for (long at = from.get(0); at < next.get(0); at += 2) sums.add("page1|1|1|1".getBytes(StandardCharsets.UTF_8));
     return List.of(sums);
   }
@@ -73,11 +78,28 @@ public class BatchProcessorTest {
     SnapshotStore first = topics.store(MockTopics.settings());
     first.takeOver();
     first.commit(Snapshot.empty(1, Map.of(0, 0L)), null);
-    first.commitOffsets(NOON, new DaySummary("", Map.of(0, 0L), Map.of(0, 6L), 3, 0, 1), null);
+    first.commitOffsets(NOON, new DaySummary("", Map.of(0, 0L), Map.of(0, 6L), 3, 0, 1, Map.of()), null);
     SnapshotStore second = topics.store(MockTopics.settings());
     BatchProcessor processor = processor(second, second.takeOver());
     assertEquals(Map.of(0, 6L), processor.replay(second.processedOffsets(), BatchProcessorTest::aggregate));
     process(processor, 6, 8, NOON + 1000);
     assertTrue(topics.lists().get(0), topics.lists().get(0).contains("\"next\":8"));
+  }
+
+  @Test
+  public void evictsPagesUntilTheSnapshotFits() throws Exception {
+    Path rules = Files.writeString(Files.createTempFile("rules", ".json"), "{\"formats\":[\"json\"],\"zone\":\"UTC\"}");
+    SnapshotStore first = topics.store(MockTopics.settings());
+    first.takeOver();
+    Random random = new Random(1);
+    processor(first, Snapshot.empty(1, Map.of(0, 0L)), "rules.file=" + rules).process(List.of(new PartitionRange(0, 0, 50_000)), NOON, (from, next, counting) -> {
+      Sums sums = new Sums(counting);
+      for (int i = 0; i < 50_000; i++) sums.add(("{\"page\":\"/" + (i % 100 == 0 ? "hot" : random.nextLong()) + "\"}").getBytes(StandardCharsets.UTF_8));
+      return List.of(sums);
+    });
+    Snapshot committed = topics.store(MockTopics.settings()).takeOver();
+    assertEquals(500, committed.pages.get("/hot").records);
+    assertEquals(50_000, committed.records + committed.details.skipped.get("evicted"));
+    assertEquals(1, published.size());
   }
 }

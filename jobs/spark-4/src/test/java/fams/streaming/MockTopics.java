@@ -30,7 +30,7 @@ final class MockTopics {
         "state.file=" + file + ".state", "host=h1", "metadata.broker.list=127.0.0.1:1", "group=g", "transactional.id=t", "topic=views",
         "output.topic=" + LISTS, "snapshot.topic=" + SNAPSHOTS.topic(), "snapshot.max.bytes=100000", "interval.ms=1000", "top=3",
         "weights.clicks=1", "weights.stay=0", "weights.like=0", "zone=UTC", "max.rate.per.partition=1000", "master=local[1]", "jar=x", "cores=1",
-        "executor.memory=1g", "driver.host=127.0.0.1", "ui.port=0", "local.dir=" + file.getParent(), "begin.anew=type begin-anew"));
+        "executor.memory=1g", "driver.host=127.0.0.1", "ui.port=0", "local.dir=" + file.getParent()));
     lines.addAll(List.of(more));
     Files.write(file, lines);
     return new CalculatorSettings(Settings.load(file.toString()));

@@ -83,7 +83,7 @@ public class SnapshotStoreTest {
     first.commitOffsets(2000, totals(1, 11).position(), RANKING);
     SnapshotStore second = topics.store(MockTopics.settings());
     topics.delete(1);
-    assertFatal(second, "offset 0) is missing. To discard the totals and recount the records now in the topic: type begin-anew, then");
+    assertFatal(second, "offset 0) is missing. To discard the totals and recount the records now in the topic, run \"fams-ops hot reset --recount");
 
     topics.activeProducer().beginTransaction();
     topics.activeProducer().send(new ProducerRecord<>("snapshots", 0, "2 h1".getBytes(StandardCharsets.UTF_8), new byte[9]));

@@ -1,4 +1,4 @@
-package fams.streaming;
+package fams.records;
 
 import java.nio.charset.StandardCharsets;
 import java.util.StringJoiner;
@@ -7,10 +7,44 @@ import java.util.StringJoiner;
  * Normalizes and validates a line of user input. Whitespace and invisible characters around a field are removed; otherwise
  * identical-looking page names would be counted separately.
  */
-final class InputLine {
-  static final String FORMAT_HINT = "page|clicks|minutes|like, such as page37|5|1.51|-1";
+public final class InputLine {
+  private static final RecordReader ARTICLE = new RecordReader(Rules.DEFAULT);
+  private static final RecordReader ACCESS_LOG = new RecordReader(Rules.ofFormat("access-log"));
+  private static final RecordReader JSON = new RecordReader(Rules.ofFormat("json"));
 
   private InputLine() {}
+
+  /** Examples of the formats that the rules read. */
+  public static String formatHint(Rules rules) {
+    StringJoiner hint = new StringJoiner(", or ");
+    if (rules.readsArticle) hint.add("page|clicks|minutes|like, such as page37|5|1.51|-1");
+    if (rules.readsAccessLog) hint.add("the common or combined log format, or Caddy's JSON");
+    if (rules.readsJson) hint.add("JSON such as {\"page\":\"/posts/1\",\"clicks\":1,\"minutes\":1.5,\"like\":-1,\"time\":\"2015-04-17T12:00:00Z\"}");
+    return hint.toString();
+  }
+
+  /** The record to send for a line. Only the article's format is trimmed. Empty for a blank line. */
+  public static byte[] recordOf(byte[] line, Rules rules) {
+    // An overlong line arrives truncated; trimming could make it look valid.
+    if (line.length > PageView.MAX_LINE_BYTES) return line;
+    byte[] trimmed = trimmed(line);
+    return !rules.readsPublicInput() || trimmed.length == 0 || rules.readsArticle && PageView.parse(trimmed) != null ? trimmed : line;
+  }
+
+  /** Returns why a record must not be sent, or null. @param view what the calculator would make of it */
+  public static String errorOf(byte[] record, PageView view, Rules rules) {
+    if (view.skip != Skip.MALFORMED) return rules.readsArticle && !isPlain(record) && PageView.parse(record) != null ? validate(record) : null;
+    String missing = isReadBy(ACCESS_LOG, record) ? "access-log" : isReadBy(JSON, record) ? "json" : isReadBy(ARTICLE, record) ? "article" : null;
+    if (missing != null) return "streaming.calculator.formats does not list " + missing;
+    if (record.length > RecordReader.MAX_LINE_BYTES && rules.readsPublicInput()) return "the line is longer than " + RecordReader.MAX_LINE_BYTES + " bytes";
+    JsonRecord json = rules.readsJson ? JsonRecord.parse(record, 0) : null;
+    if (json != null) return json.isEvent() ? "page, clicks, minutes, like or time has an invalid value" : "the object has no page";
+    return rules.readsPublicInput() ? "the line is in none of streaming.calculator.formats" : validate(record);
+  }
+
+  private static synchronized boolean isReadBy(RecordReader reader, byte[] record) {
+    return reader.read(record, PageView.NO_TIME).skip != Skip.MALFORMED;
+  }
 
   /** Returns an empty array for a blank line or a row of empty fields. Drops empty fields after the fourth. */
   static byte[] trimmed(byte[] line) {

@@ -1,4 +1,4 @@
-package fams.streaming;
+package fams.records;
 
 import static org.junit.Assert.assertArrayEquals;
 import static org.junit.Assert.assertEquals;

@@ -1,4 +1,4 @@
-package fams.streaming;
+package fams.records;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNotNull;
@@ -22,14 +22,14 @@ public class PageViewTest {
   public void parsesATypicalLine() {
     PageView view = parse("page37|5|1.5119122|-1");
     assertEquals("page37", view.page);
-    assertEquals(new Tally(1, 5, 1511912, -1), view.tally);
+    assertEquals(Arrays.asList(5L, 1511912L, -1L), Arrays.asList(view.clicks, view.stayMicros, (long) view.like));
   }
 
   @Test
   public void acceptsValidLines() {
     for (String line : Arrays.asList("p|0|0|0", "p|05|1.|1", "p|1|.5|1", "p|1|1000000|1", "p|1000000000|1|1", " a b |1|1|0", "\u9875\u9762|1|1|1",
         "p|1|9.5E-4|1", "p|1|1e3|1", times("x", 1024) + "|1|1|1")) assertNotNull(line, parse(line));
-    assertEquals(950, parse("p|1|9.5E-4|1").tally.stayMicros);
+    assertEquals(950, parse("p|1|9.5E-4|1").stayMicros);
   }
 
   @Test
@@ -45,13 +45,13 @@ public class PageViewTest {
 
   @Test
   public void roundsStayHalfUpToMicroMinutes() {
-    assertEquals(2, parse("p|1|0.0000015|1").tally.stayMicros);
-    assertEquals(3, parse("p|1|0.0000025|1").tally.stayMicros);
+    assertEquals(2, parse("p|1|0.0000015|1").stayMicros);
+    assertEquals(3, parse("p|1|0.0000025|1").stayMicros);
     Random random = new Random(1);
     for (int i = 0; i < 100_000; i++) {
       String stay = i % 2 == 0 ? Double.toString(random.nextDouble() * 10) : Float.toString(random.nextInt(5) + random.nextFloat());
       long wanted = (long) Math.floor(Double.parseDouble(stay) * 1e6 + 0.5);
-      assertEquals(stay, wanted, parse("p|1|" + stay + "|1").tally.stayMicros);
+      assertEquals(stay, wanted, parse("p|1|" + stay + "|1").stayMicros);
     }
   }
 

@@ -1,12 +1,10 @@
-package fams.streaming;
+package fams.records;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNull;
 import static org.junit.Assert.assertSame;
 
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Random;
 import org.junit.Test;
 
@@ -49,22 +47,14 @@ public class PageNameCacheTest {
   }
 
   @Test
-  public void sumsMatchUncachedParsing() {
+  public void theReaderMatchesUncachedParsing() {
     Random random = new Random(11);
-    Sums sums = new Sums();
-    Map<String, Tally> pages = new HashMap<>();
-    long malformed = 0;
-    int lines = 200_000;
-    for (int i = 0; i < lines; i++) {
+    RecordReader reader = new RecordReader(Rules.DEFAULT);
+    for (int i = 0; i < 200_000; i++) {
       byte[] line = randomLine(random);
-      sums.add(line);
       PageView view = PageView.parse(line);
-      if (view == null) malformed++;
-      else pages.merge(view.page, view.tally, Tally::plus);
+      assertEquals(view == null ? null : view.page, reader.read(line, PageView.NO_TIME).page);
     }
-    assertEquals(pages, sums.pages());
-    assertEquals(malformed, sums.malformed());
-    assertEquals(lines, sums.lines());
   }
 
   /** Short names repeat often. One line in twenty has a corrupted byte. */

@@ -1,4 +1,4 @@
-package fams.streaming;
+package fams.records;
 
 import java.util.Arrays;
 

@@ -1,13 +1,13 @@
 import * as Flags from '@oclif/core/flags';
-import type { HotListResult } from '../streaming/flows/hot/reader.js';
-import type { FlowOptions, Outcome } from '../run/options.js';
-import type { WebResult } from '../flows/web.js';
-import { jsonResultEnvelope } from '../views/envelope.js';
-import { formatHotList } from '../streaming/views/hot.js';
-import { createTerminalScreen } from '../views/terminal/screen.js';
-import { BaseCommand, toReportedError, example, type CommandInput } from '../cli/base-command.js';
-import { streamHotList } from '../cli/hot-list-output.js';
-import { withDefaultFlagValue } from '../cli/flags.js';
+import type { HotListResult } from '../../streaming/flows/hot/reader.js';
+import type { FlowOptions, Outcome } from '../../run/options.js';
+import type { WebResult } from '../../flows/web.js';
+import { jsonResultEnvelope } from '../../views/envelope.js';
+import { formatHotList } from '../../streaming/views/hot.js';
+import { createTerminalScreen } from '../../views/terminal/screen.js';
+import { BaseCommand, toReportedError, example, type CommandInput } from '../../cli/base-command.js';
+import { streamHotList } from '../../cli/hot-list-output.js';
+import { withDefaultFlagValue } from '../../cli/flags.js';
 
 const DEFAULT_ADDRESS = '127.0.0.1:8090';
 
@@ -40,9 +40,9 @@ export default class Hot extends BaseCommand<typeof Hot, HotListResult | WebResu
   protected override async act({ flags, json }: CommandInput<typeof Hot>, flow: FlowOptions): Promise<Outcome<HotListResult | WebResult>> {
     this.streaming = !flags.once;
     if (flags.web !== undefined) {
-      const { parseListenAddress } = await import('../views/web/address.js');
+      const { parseListenAddress } = await import('../../views/web/address.js');
       const at = parseListenAddress(flags.web, '--web');
-      const { runDashboard } = await import('../cli/dashboard-output.js');
+      const { runDashboard } = await import('../../cli/dashboard-output.js');
       return runDashboard(flow, { command: 'hot', at, json, quiet: flags.quiet, open: false });
     }
     return streamHotList(flow, {

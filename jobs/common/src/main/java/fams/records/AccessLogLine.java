@@ -1,0 +1,82 @@
+package fams.records;
+
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import java.util.Arrays;
+
+/**
+ * Parses the common and combined formats of nginx and Apache, from the time on:
+ * <pre>ANYTHING [TIME] ... "METHOD TARGET PROTOCOL" STATUS ... "REFERER" "USER AGENT" ...</pre>
+ * What precedes the time is not read, so it can be any address, virtual host or syslog header.
+ */
+final class AccessLogLine {
+  private static final int MAX_TIME_LENGTH = 40;
+  private static final byte[] NONE = {};
+
+  private AccessLogLine() {}
+
+  /** Returns null if the line has another format. */
+  static Request parse(byte[] line, ZoneId zone) {
+    for (int open = 0; open < line.length; open++) {
+      if (line[open] != '[') continue;
+      int close = UrlText.indexOf(line, open, Math.min(line.length, open + MAX_TIME_LENGTH), ']');
+      long timeMs = timeIn(line, open + 1, close, zone);
+      if (timeMs != PageView.NO_TIME) return afterTime(line, close, timeMs);
+    }
+    return null;
+  }
+
+  /** Takes no epoch time, which would match the process id in a syslog header. */
+  private static long timeIn(byte[] line, int from, int to, ZoneId zone) {
+    if (to - from == Times.LOG_TIME_LENGTH && line[from + 2] == '/') return Times.ofLog(line, from);
+    boolean isIso = to - from > 4 && line[from + 4] == '-';
+    return isIso ? Times.of(new String(line, from, to - from, StandardCharsets.ISO_8859_1), zone) : PageView.NO_TIME;
+  }
+
+  private static Request afterTime(byte[] line, int from, long timeMs) {
+    int start = nextField(line, from);
+    int end = closingQuote(line, start);
+    int statusEnd = end + 5;
+    if (statusEnd > line.length || line[end + 1] > ' ' || statusEnd < line.length && line[statusEnd] > ' ') return null;
+    int status = (int) NumberParser.parseLong(line, end + 2, statusEnd);
+    if (status < 0) return null;
+    boolean isGet = end - start > 4 && line[start] == 'G' && line[start + 1] == 'E' && line[start + 2] == 'T' && line[start + 3] == ' ';
+    if (!isGet) return new Request(timeMs, false, status, NONE, NONE);
+    int agent = nextField(line, closingQuote(line, nextField(line, statusEnd)) + 1);
+    // A user agent may lack its closing quote, because syslog cuts long lines.
+    byte[] userAgent = Arrays.copyOfRange(line, agent, closingQuote(line, agent));
+    return new Request(timeMs, true, status, unescape(line, start + 4, endOfTarget(line, start + 4, end)), userAgent);
+  }
+
+  /** The index after the next quote, or the length of the line. */
+  private static int nextField(byte[] line, int from) {
+    return Math.min(line.length, UrlText.indexOf(line, from, line.length, '"') + 1);
+  }
+
+  private static int closingQuote(byte[] line, int from) {
+    int i = from;
+    while (i < line.length && line[i] != '"') i += line[i] == '\\' ? 2 : 1;
+    return Math.min(i, line.length);
+  }
+
+  /** A target can contain spaces, and HTTP/0.9 names no protocol. */
+  private static int endOfTarget(byte[] line, int from, int to) {
+    int space = to - 1;
+    while (space > from && line[space] != ' ') space--;
+    return space > from && to - space > 5 && line[space + 1] == 'H' && line[space + 5] == '/' ? space : to;
+  }
+
+  /** Both servers write a byte as `\xHH`, and Apache also `\"` and `\\`. */
+  private static byte[] unescape(byte[] line, int from, int to) {
+    byte[] bytes = new byte[to - from];
+    int length = 0;
+    for (int i = from; i < to; i++) {
+      boolean isEscape = line[i] == '\\' && i + 1 < to;
+      int value = isEscape && line[i + 1] == 'x' ? UrlText.hexByte(line, i + 2, to) : -1;
+      if (value >= 0) i += 3;
+      else if (isEscape && (line[i + 1] == '"' || line[i + 1] == '\\')) i++;
+      bytes[length++] = value >= 0 ? (byte) value : line[i];
+    }
+    return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
+  }
+}

@@ -1,0 +1,95 @@
+package fams.records;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.Map;
+
+/** A JSON object: the site's own event, an entry of Caddy's access log, or a log shipper's envelope. Jackson comes with Spark. */
+final class JsonRecord {
+  static final JsonFactory FACTORY = new JsonFactory().disable(JsonFactory.Feature.INTERN_FIELD_NAMES);
+  /** Stands for an object or an array, which is valid for no field. */
+  private static final String NOT_A_SCALAR = "\n";
+  /** The scalars as text, by their path. Null counts as absent. */
+  private final Map<String, String> fields = new HashMap<>();
+
+  private JsonRecord() {}
+
+  /** Returns null unless the line from `from` on is one object. */
+  static JsonRecord parse(byte[] line, int from) {
+    try (JsonParser parser = FACTORY.createParser(line, from, line.length - from)) {
+      JsonRecord record = new JsonRecord();
+      if (parser.nextToken() != JsonToken.START_OBJECT) return null;
+      record.readObject(parser, "");
+      return parser.nextToken() == null ? record : null;
+    } catch (IOException | RuntimeException e) {
+      // Jackson reports colliding field names with an unchecked exception.
+      return null;
+    }
+  }
+
+  private void readObject(JsonParser parser, String prefix) throws IOException {
+    while (parser.nextToken() == JsonToken.FIELD_NAME) {
+      String path = prefix.isEmpty() ? parser.getCurrentName() : prefix + parser.getCurrentName();
+      JsonToken token = parser.nextToken();
+      if (token == JsonToken.START_OBJECT && (path.equals("request") || path.equals("request.headers"))) readObject(parser, path + '.');
+      else if (token == JsonToken.START_ARRAY && path.equals("request.headers.User-Agent")) {
+        while (parser.nextToken() != JsonToken.END_ARRAY) readValue(parser, path);
+      } else readValue(parser, path);
+    }
+  }
+
+  private void readValue(JsonParser parser, String path) throws IOException {
+    JsonToken token = parser.getCurrentToken();
+    if (token != JsonToken.VALUE_NULL) fields.put(path, token.isScalarValue() ? parser.getText() : NOT_A_SCALAR);
+    parser.skipChildren();
+  }
+
+  boolean isEvent() {
+    return fields.containsKey("page");
+  }
+
+  /** The line that Filebeat, Vector, Fluent Bit or Docker has wrapped, or null. */
+  byte[] wrappedLine() {
+    String line = fields.getOrDefault("message", fields.get("log"));
+    return line == null ? null : line.getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Returns null unless this is an entry of Caddy's access log. */
+  Request request(ZoneId zone) {
+    long timeMs = Times.of(fields.getOrDefault("ts", ""), zone);
+    double status = number("status", Double.NaN);
+    if (timeMs == PageView.NO_TIME || !(status < 1000) || !fields.containsKey("request.uri")) return null;
+    return new Request(timeMs, "GET".equals(fields.get("request.method")), (int) status, bytes("request.uri"), bytes("request.headers.User-Agent"));
+  }
+
+  byte[] page() {
+    return bytes("page");
+  }
+
+  /** Returns null if a field is invalid. @param defaultTimeMs for an event without a time */
+  PageView event(String page, ZoneId zone, long defaultTimeMs) {
+    String time = fields.get("time");
+    long timeMs = time == null ? defaultTimeMs : Times.of(time, zone);
+    double clicks = number("clicks", 1);
+    if (time != null && timeMs == PageView.NO_TIME || clicks != Math.rint(clicks)) return null;
+    String like = fields.getOrDefault("like", fields.getOrDefault("likes", "0"));
+    byte[] likeDigits = (like.equals("true") ? "1" : like.equals("false") ? "0" : like).getBytes(StandardCharsets.UTF_8);
+    return PageView.of(page, (long) clicks, number("minutes", number("stay", 0)), PageView.like(likeDigits, 0), timeMs);
+  }
+
+  /** NaN unless it is a number that is not negative. */
+  private double number(String path, double defaultValue) {
+    if (!fields.containsKey(path)) return defaultValue;
+    byte[] text = bytes(path);
+    return NumberParser.parseDouble(text, 0, text.length);
+  }
+
+  private byte[] bytes(String path) {
+    return fields.getOrDefault(path, "").getBytes(StandardCharsets.UTF_8);
+  }
+}

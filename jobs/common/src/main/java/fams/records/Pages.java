@@ -1,0 +1,91 @@
+package fams.records;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Decides which page a URL names, and whether it counts. Immutable. */
+final class Pages {
+  private final List<Glob> include;
+  private final List<Glob> exclude;
+  private final Set<String> parameters;
+  private final Set<String> staticExtensions;
+  private final Substrings crawlers;
+
+  Pages(Function<String, List<String>> rules) {
+    include = globs(rules.apply("include"));
+    exclude = globs(rules.apply("exclude"));
+    parameters = new HashSet<>(rules.apply("parameters"));
+    staticExtensions = new HashSet<>(rules.apply("staticExtensions"));
+    crawlers = new Substrings(rules.apply("crawlers").stream().map(text -> text.getBytes(StandardCharsets.UTF_8)).collect(Collectors.toList()));
+  }
+
+  private static List<Glob> globs(List<String> patterns) {
+    return patterns.stream().map(pattern -> new Glob(UrlText.pattern(pattern))).collect(Collectors.toList());
+  }
+
+  PageView viewOf(Request request) {
+    int status = request.status;
+    if (!request.isGet) return PageView.skipped(Skip.METHOD);
+    // A 304 shows the page from the browser's cache.
+    if (status / 100 != 2 && status != 304) return PageView.skipped(status / 100 == 3 ? Skip.REDIRECT : Skip.ERROR);
+    String page = pageOf(request.target);
+    if (page == null) return PageView.skipped(Skip.ERROR);
+    Skip skip = isStatic(page) ? Skip.STATIC : skipOf(page);
+    if (skip == null && crawlers.occursInLine(request.userAgent, 0, request.userAgent.length)) skip = Skip.CRAWLER;
+    return skip == null ? PageView.of(page, 1, 0, 0, request.timeMs) : PageView.skipped(skip);
+  }
+
+  /** Returns null if the target is neither a path nor an absolute URL. */
+  String pageOf(byte[] target) {
+    int end = UrlText.indexOf(target, 0, target.length, '#');
+    int query = UrlText.indexOf(target, 0, end, '?');
+    int start = UrlText.indexOf(target, 0, query, '/');
+    if (start > 0) {
+      if (start + 1 >= query || target[start - 1] != ':' || target[start + 1] != '/') return null;
+      start = UrlText.indexOf(target, start + 2, query, '/');
+    } else if (query == 0) return null;
+    String path = start == query ? "/" : UrlText.path(target, start, query);
+    return query == end || parameters.isEmpty() ? path : path + keptQuery(target, query + 1, end);
+  }
+
+  /** Sorted by name. Of a repeated parameter, the last counts, as in PHP. */
+  private String keptQuery(byte[] target, int from, int to) {
+    Map<String, String> kept = new TreeMap<>();
+    for (int start = from, end; start < to; start = end + 1) {
+      end = UrlText.indexOf(target, start, to, '&');
+      int equals = UrlText.indexOf(target, start, end, '=');
+      String name = UrlText.parameter(target, start, equals);
+      if (equals + 1 < end && parameters.contains(name)) kept.put(name, name + '=' + UrlText.parameter(target, equals + 1, end));
+    }
+    return kept.isEmpty() ? "" : '?' + String.join("&", kept.values());
+  }
+
+  /** Returns null if the page counts. A pattern can match the path, or the path with its parameters. */
+  Skip skipOf(String page) {
+    // A character has at most three bytes.
+    if (include.isEmpty() && exclude.isEmpty() && 3 * page.length() <= PageView.MAX_PAGE_BYTES) return null;
+    byte[] bytes = page.getBytes(StandardCharsets.UTF_8);
+    if (bytes.length > PageView.MAX_PAGE_BYTES) return Skip.TOO_LONG;
+    return (include.isEmpty() || anyMatches(include, bytes)) && !anyMatches(exclude, bytes) ? null : Skip.EXCLUDED;
+  }
+
+  private static boolean anyMatches(List<Glob> globs, byte[] page) {
+    int pathLength = UrlText.indexOf(page, 0, page.length, '?');
+    for (Glob glob : globs) if (glob.matches(page, pathLength) || pathLength < page.length && glob.matches(page, page.length)) return true;
+    return false;
+  }
+
+  private boolean isStatic(String page) {
+    int query = page.indexOf('?');
+    int end = query < 0 ? page.length() : query;
+    int dot = page.lastIndexOf('.', end);
+    return dot >= 0 && staticExtensions.contains(page.substring(dot + 1, end).toLowerCase(Locale.ROOT));
+  }
+}

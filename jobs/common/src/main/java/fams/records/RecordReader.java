@@ -1,0 +1,56 @@
+package fams.records;
+
+/** Reads records in whichever of the configured formats they have. Not thread-safe. */
+public final class RecordReader {
+  /** Holds the largest rules, which `feed` sends as a line. nginx writes up to 96 KiB: three fields of 8 KiB, each byte as four. */
+  public static final int MAX_LINE_BYTES = 1 << 18;
+  private static final PageView MALFORMED = PageView.skipped(Skip.MALFORMED);
+  private final Rules rules;
+  private final PageNameCache names = new PageNameCache();
+
+  public RecordReader(Rules rules) {
+    this.rules = rules;
+  }
+
+  /**
+   * @param line null for a record without a value
+   * @param timestampMs of the Kafka record, or {@link PageView#NO_TIME}. It is the time of a JSON event that has none.
+   */
+  public PageView read(byte[] line, long timestampMs) {
+    if (line == null || line.length > MAX_LINE_BYTES) return MALFORMED;
+    // Other formats come first: a visitor can end a log line with what the article's format takes for clicks.
+    PageView view = rules.readsPublicInput() ? readLogOrEvent(line, timestampMs, true) : null;
+    if (view == null && rules.readsArticle) view = rules == Rules.DEFAULT ? PageView.parse(line, names) : filtered(PageView.parse(line, names));
+    return view == null ? MALFORMED : view;
+  }
+
+  private PageView readLogOrEvent(byte[] line, long timestampMs, boolean mayUnwrap) {
+    int brace = 0;
+    while (brace < line.length && (line[brace] & 0xff) <= ' ') brace++;
+    if (brace < line.length && line[brace] != '{') {
+      Request request = AccessLogLine.parse(line, rules.zone);
+      if (request != null) return rules.readsAccessLog ? rules.pages.viewOf(request) : null;
+      // JSON can follow a syslog header.
+      brace = UrlText.indexOf(line, brace, line.length, '{');
+    }
+    JsonRecord record = brace == line.length ? null : JsonRecord.parse(line, brace);
+    if (record == null) return null;
+    Request request = rules.readsAccessLog ? record.request(rules.zone) : null;
+    if (request != null) return rules.pages.viewOf(request);
+    if (record.isEvent()) return rules.readsJson ? readEvent(record, timestampMs) : null;
+    byte[] wrapped = mayUnwrap ? record.wrappedLine() : null;
+    return wrapped == null ? null : readLogOrEvent(wrapped, timestampMs, false);
+  }
+
+  /** A path is spelled as in an access log, so that the likes of a page meet its clicks. Any other name stays as it is. */
+  private PageView readEvent(JsonRecord record, long timestampMs) {
+    byte[] name = record.page();
+    boolean isPath = name.length > 0 && name[0] == '/' && (name.length == 1 || name[1] != '/');
+    return filtered(record.event(isPath ? rules.pages.pageOf(name) : PageView.page(name, name.length), rules.zone, timestampMs));
+  }
+
+  private PageView filtered(PageView view) {
+    Skip skip = view == null ? null : rules.pages.skipOf(view.page);
+    return skip == null ? view : PageView.skipped(skip);
+  }
+}

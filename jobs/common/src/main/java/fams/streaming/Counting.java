@@ -1,0 +1,51 @@
+package fams.streaming;
+
+import fams.records.PageView;
+import fams.records.Rules;
+import fams.records.Skip;
+import java.io.Serializable;
+import java.time.LocalDate;
+
+/** How the executors count one batch. Null stands for the article's format without rules, which an executor of 0.8.0 counts too. */
+final class Counting implements Serializable {
+  private static final long serialVersionUID = 1L;
+  /** The sums of all partitions meet in the driver's heap, so more partitions than this share the page limit. */
+  private static final int PARTITIONS_WITH_FULL_LIMIT = 3;
+
+  private final String rules;
+  final Weights weights;
+  final double limitShare;
+  /** The day is [startMs, endMs). */
+  private final long startMs;
+  private final long endMs;
+  /** The start of the previous day while its totals are still open, and otherwise startMs. */
+  final long previousStartMs;
+
+  /** @param openDay the day of the totals before this batch; may be empty */
+  Counting(Rules rules, Weights weights, int partitions, String day, String openDay) {
+    LocalDate date = LocalDate.parse(day);
+    this.rules = rules.json;
+    this.weights = weights;
+    limitShare = Math.min(1, (double) PARTITIONS_WITH_FULL_LIMIT / partitions);
+    startMs = startOf(date, rules);
+    endMs = startOf(date.plusDays(1), rules);
+    previousStartMs = follows(day, openDay) ? startOf(date.minusDays(1), rules) : startMs;
+  }
+
+  /** Returns null if a record of this time counts for the day. */
+  Skip skipOf(long timeMs) {
+    return timeMs >= endMs ? Skip.FUTURE : timeMs < startMs && timeMs != PageView.NO_TIME ? Skip.LATE : null;
+  }
+
+  Rules rules() {
+    return Rules.of(rules);
+  }
+
+  static boolean follows(String day, String previousDay) {
+    return LocalDate.parse(day).minusDays(1).toString().equals(previousDay);
+  }
+
+  private static long startOf(LocalDate date, Rules rules) {
+    return date.atStartOfDay(rules.zone).toInstant().toEpochMilli();
+  }
+}

@@ -1,0 +1,32 @@
+// Says whether a change of the inventory also applies to the records that the calculator has counted today.
+import type { ComponentName } from '../../model/cluster.js';
+import type { FactsByHost } from '../../model/facts.js';
+import { placedInstancesOf } from '../../model/queries/instances.js';
+import { HOT_LIST_JOB, PRODUCER_JOB } from '../../model/queries/jobs.js';
+import type { ResolvedCluster } from '../../model/resolved.js';
+import { CALCULATOR_CONFIG_FILE } from '../calculator/spec.js';
+import { PRODUCER_CONFIG_FILE } from '../producer/spec.js';
+
+const NOTES = {
+  rules:
+    'The new formats, pages or zone apply from now on, and today\'s earlier records stay as they were counted. To apply them to those too, run "fams-ops hot reset --recount"',
+  weights: "The new weights apply to today's earlier records too",
+  samples: 'The samples that were counted today stay in the hot list until midnight. To remove them now, run "fams-ops hot reset"',
+};
+
+export function hotListChangeNotes(resolved: ResolvedCluster, facts: FactsByHost): readonly string[] {
+  const changes = (job: ComponentName, file: string, lines: RegExp): boolean =>
+    placedInstancesOf(resolved, job).some(({ instance, layout }) => {
+      const planned = layout.files.find(({ path }) => path.endsWith(`/${file}`));
+      const deployed = planned && facts.get(instance.host.name)?.files[planned.path];
+      return (
+        deployed?.kind === 'file' && deployed.text !== null && deployed.text.match(lines)?.join() !== planned?.text.match(lines)?.join()
+      );
+    });
+  const stopsSamples = resolved.cluster.streaming.producer.messages[1] === 0;
+  return [
+    ...(changes(HOT_LIST_JOB, CALCULATOR_CONFIG_FILE, /^(?:rules\.sha256|zone)=.*/gm) ? [NOTES.rules] : []),
+    ...(changes(HOT_LIST_JOB, CALCULATOR_CONFIG_FILE, /^weights\..*/gm) ? [NOTES.weights] : []),
+    ...(stopsSamples && changes(PRODUCER_JOB, PRODUCER_CONFIG_FILE, /^messages\.max=.*/gm) ? [NOTES.samples] : []),
+  ];
+}
