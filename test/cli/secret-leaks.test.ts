@@ -33,6 +33,7 @@ const COMMAND_ARGS: Readonly<Record<string, readonly string[] | null>> = {
   exec: ['--', 'true'],
   failover: [],
   feed: ['events.txt'],
+  'hot:reset': [],
   firewall: [],
   groups: [],
   'groups:delete': ['billing'],
