@@ -45,7 +45,9 @@ export class WebServer {
     this.nginx = this.bed.spawnOperator(['nginx', '-e', join(this.dir, 'error.log'), '-c', nginx]);
     const shipper = manualBlock('omkafka');
     const own = isKafka08 ? shipper.replace(/^ +broker=.*?pem"\]\n/ms, manualBlock('broker.version.fallback')) : shipper;
-    const rsyslog = write('rsyslog.conf', `global(workDirectory="${this.dir}")\n${own}syslog.* ${this.dir}/rsyslog.log\n`);
+    // Only the first host has a broker, and rsyslog repeats a line for each one that it cannot reach.
+    const withOneBroker = own.replace(/(broker=\["[^"]*").*/, '$1]');
+    const rsyslog = write('rsyslog.conf', `global(workDirectory="${this.dir}")\n${withOneBroker}syslog.* ${this.dir}/rsyslog.log\n`);
     await waitUntil('nginx', 60_000, async () => (await this.bed.operator(['curl', '-sf', SITE_URL])).code === 0 || 'no response');
     this.rsyslog = this.bed.spawnOperator(['rsyslogd', '-n', '-f', rsyslog, '-i', join(this.dir, 'rsyslog.pid')]);
   }

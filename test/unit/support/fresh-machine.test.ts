@@ -48,8 +48,8 @@ describe('missing programs', () => {
   });
 });
 
-it('PostgreSQL is installed only for test:full', () => {
-  expect(toolsOf('full').filter((tool) => !toolsOf('ci').includes(tool))).toEqual(['pg_createcluster']);
+it('the servers of the longer suites are installed only for test:full', () => {
+  expect(toolsOf('full').filter((tool) => !toolsOf('ci').includes(tool))).toEqual(['goaccess', 'nginx', 'pg_createcluster', 'rsyslogd']);
 });
 
 it('an unavailable test bed is a skip, but a failure with CI=true', async () => {

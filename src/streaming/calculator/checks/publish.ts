@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { errorMessageOf } from '../../../errors/app-error.js';
 import type { Finding } from '../../../model/check.js';
-import { check, crit, defineHostDataSource, facts, ok, ops, remedy, restartRemedy, warn } from '../../../model/checks/check.js';
+import { check, conditional, crit, defineHostDataSource, facts, ok, ops, remedy, restartRemedy, warn } from '../../../model/checks/check.js';
 import type { HostName } from '../../../model/cluster.js';
 import { HOT_LIST_JOB } from '../../../model/queries/jobs.js';
 import { tryParseJson } from '../../../util/json.js';
@@ -58,7 +58,7 @@ export const calculatorPublish = check({
       if ('time' in list) return ok(target, list.pages, `serves ${pluralize(list.pages, 'page')} of ${list.time} on port ${port}`);
       const report = isServed ? warn : crit;
       if (list.status !== 503) {
-        const fix = remedy`If the port is new in the inventory, run ${ops.launch}. Otherwise see ${ops.logs(HOT_LIST_JOB, host)}.`;
+        const fix = remedy`If the port is new in the inventory, run ${conditional(ops.launch)}. Otherwise see ${ops.logs(HOT_LIST_JOB, host)}.`;
         return report(target, 0, `does not serve /hot.json on port ${port}: ${list.reason}`, fix);
       }
       const fix =

@@ -1,4 +1,4 @@
-import { changes, check, CLUSTER_FINDING_TARGET, conditional, facts, ok, reads, remedy, warn } from '../../../model/checks/check.js';
+import { changes, check, CLUSTER_FINDING_TARGET, conditional, facts, ok, ops, reads, remedy, warn } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
 import { HOT_LIST_JOB } from '../../../model/queries/jobs.js';
 import { sum } from '../../../util/collections.js';
@@ -40,6 +40,6 @@ function judgeRecords({ target, state }: ActiveCalculator, formats: string, limi
     target,
     percent,
     `${malformed} of ${isRecent ? 'the last' : "today's"} ${records} records are malformed${example}`,
-    remedy`Add their format to streaming.calculator.formats (now: ${formats}), or fix what writes them; ${conditional(reads('fams-ops feed --plan FILE'))} says what is wrong with a line. After "fams-ops launch", ${conditional(changes('fams-ops hot reset --recount'))} counts today's records again.`,
+    remedy`Add their format to streaming.calculator.formats (now: ${formats}), or fix what writes them; ${conditional(reads('fams-ops feed --plan FILE'))} says what is wrong with a line. After ${conditional(ops.launch)}, ${conditional(changes('fams-ops hot reset --recount'))} counts today's records again.`,
   );
 }
