@@ -15,7 +15,7 @@ const NOTES = {
 };
 
 export function hotListChangeNotes(resolved: ResolvedCluster, facts: FactsByHost): readonly string[] {
-  const changes = (job: ComponentName, file: string, lines: RegExp): boolean =>
+  const differs = (job: ComponentName, file: string, lines: RegExp): boolean =>
     placedInstancesOf(resolved, job).some(({ instance, layout }) => {
       const planned = layout.files.find(({ path }) => path.endsWith(`/${file}`));
       const deployed = planned && facts.get(instance.host.name)?.files[planned.path];
@@ -25,8 +25,8 @@ export function hotListChangeNotes(resolved: ResolvedCluster, facts: FactsByHost
     });
   const stopsSamples = resolved.cluster.streaming.producer.messages[1] === 0;
   return [
-    ...(changes(HOT_LIST_JOB, CALCULATOR_CONFIG_FILE, /^(?:rules\.sha256|zone)=.*/gm) ? [NOTES.rules] : []),
-    ...(changes(HOT_LIST_JOB, CALCULATOR_CONFIG_FILE, /^weights\..*/gm) ? [NOTES.weights] : []),
-    ...(stopsSamples && changes(PRODUCER_JOB, PRODUCER_CONFIG_FILE, /^messages\.max=.*/gm) ? [NOTES.samples] : []),
+    ...(differs(HOT_LIST_JOB, CALCULATOR_CONFIG_FILE, /^(?:rules\.sha256|zone)=.*/gm) ? [NOTES.rules] : []),
+    ...(differs(HOT_LIST_JOB, CALCULATOR_CONFIG_FILE, /^weights\..*/gm) ? [NOTES.weights] : []),
+    ...(stopsSamples && differs(PRODUCER_JOB, PRODUCER_CONFIG_FILE, /^messages\.max=.*/gm) ? [NOTES.samples] : []),
   ];
 }

@@ -13,22 +13,30 @@ final class FeedPreview {
   private static final int TOP = 10;
   /** The producer has a small heap. */
   private static final double LIMIT_SHARE = 0.5;
-  private final Counting today;
+  private final Rules rules;
   private final Map<String, Tally> pages;
   private final Weights byClicks = new Weights(1, 0, 0);
   private final PageLimit limit = new PageLimit(byClicks, LIMIT_SHARE);
   private final Map<String, Long> skipped = new TreeMap<>();
-  private final String day;
+  private String day;
+  private Counting today;
   private long counted;
 
   /** @param ranksPages ranks the pages of all days by clicks, so that an old log also shows what the rules do */
   FeedPreview(Rules rules, boolean ranksPages) {
-    this.day = LocalDate.now(rules.zone).toString();
-    this.today = new Counting(rules, byClicks, 1, day, day);
+    this.rules = rules;
     this.pages = ranksPages ? new HashMap<>() : null;
+    beginDay();
+  }
+
+  private void beginDay() {
+    day = LocalDate.now(rules.zone).toString();
+    today = new Counting(rules, byClicks, 1, day, day);
   }
 
   synchronized void add(PageView view) {
+    // A feed from `tail -F` outlasts the day.
+    if (today.skipOf(System.currentTimeMillis()) != null) beginDay();
     Skip skip = view.skip == null ? today.skipOf(view.timeMs) : view.skip;
     if (skip == null) counted++;
     else skipped.merge(skip.label, 1L, Long::sum);
