@@ -80,7 +80,7 @@ function checkPublishPort({ cluster: { streaming, hosts }, problems }: Inventory
     .filter(({ roles }) => roles.includes('calculator'))
     .flatMap(({ settings }) => Object.entries(settings))
     .flatMap(([component, own]) =>
-      Object.entries(own?.ports ?? {}).flatMap(([name, used]) => (used === port ? `${name} port of ${component}` : [])),
+      Object.entries(own.ports).flatMap(([name, used]) => (used === port ? `${name} port of ${component}` : [])),
     );
   if (conflict !== undefined)
     problems.error(
