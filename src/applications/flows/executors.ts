@@ -73,12 +73,12 @@ async function confirm({ component, host }: ActionOfKind<'application-confirm'>,
 
 /** The request comes last. Until then, a start finds either its old checkpoint or a reason to wait. */
 async function reset(
-  { component, host, checkpoint }: ActionOfKind<'application-reset'>,
+  { component, host, checkpoint, deletesOffsets }: ActionOfKind<'application-reset'>,
   context: ClusterExecutorContext,
 ): Promise<ExecutorResult> {
   const { admin, resolved, live } = context.cluster;
   // On Kafka 0.8, the launcher commits no offsets, so a group of this name is the application's own business.
-  const groups = admin.users === null ? [] : (await admin.groups()).groups;
+  const groups = admin.users === null || !deletesOffsets ? [] : (await admin.groups()).groups;
   const group = groups.find(({ name }) => name === applicationNameOf(component));
   if (group !== undefined) await admin.deleteGroup(group, null);
   for (const other of resolved.cluster.hosts.filter(({ name }) => name !== host && live.isReachable(name))) {

@@ -12,7 +12,7 @@ import { reconcile, type ApplyResult, type ReconcileDecision } from '../../run/r
 import { withCommandRun, type Run } from '../../run/run.js';
 import { refuseUnknown } from '../../run/scope.js';
 import { runsPlannedFiles } from '../../service-files/fingerprint.js';
-import { applicationsOf } from '../model/settings.js';
+import { applicationsOf, usesSpark } from '../model/settings.js';
 import { deployedApplicationsOf } from '../plan/deployed.js';
 import { applicationExecutors } from './executors.js';
 
@@ -41,7 +41,7 @@ export function resetApplication(options: FlowOptions & { readonly name: string 
   );
 }
 
-export function decideReset(name: string, { resolved, facts }: ClusterObservation): ReconcileDecision {
+export function decideReset(name: string, { resolved, facts }: Pick<ClusterObservation, 'resolved' | 'facts'>): ReconcileDecision {
   const deployed = deployedApplicationsOf(resolved, facts).find(({ application }) => application.name === name);
   if (deployed?.host?.host !== deployed?.application.host || deployed?.host === undefined)
     throw new AppError(
@@ -53,10 +53,15 @@ export function decideReset(name: string, { resolved, facts }: ClusterObservatio
     );
   const { placed, host, checkpoint } = deployed;
   const component = applicationComponentOf(name);
+  const deletesOffsets = usesSpark(deployed.application);
+  const effect = deletesOffsets
+    ? `so ${name} loses its state and begins at its starting offsets again`
+    : `but keeps the consumer groups and topics of ${name}, from which Kafka Streams restores its state`;
   const action = {
     ...actionHead(host.host, component, 'application-reset'),
-    summary: `delete the checkpoint and the offsets of ${name}`,
+    summary: `delete the checkpoint${deletesOffsets ? ' and the offsets' : ''} of ${name}`,
     checkpoint,
+    deletesOffsets,
   };
   const reset: Stage = { id: 'reset', title: `Reset ${name}`, actions: [action], width: 'all', after: [] };
   // A reset often goes with an update, and the old version would begin the new checkpoint.
@@ -69,6 +74,6 @@ export function decideReset(name: string, { resolved, facts }: ClusterObservatio
     ],
     notes: starts ? [] : [`${name} is stopped, and its checkpoint is deleted when it next starts. Run "fams-ops launch".`],
     refusals: [],
-    confirmation: `This deletes the checkpoint ${checkpoint}, so ${name} loses its state and begins at its starting offsets again. Go ahead?`,
+    confirmation: `This deletes the checkpoint ${checkpoint}, ${effect}. Go ahead?`,
   };
 }

@@ -21,8 +21,12 @@ interface ApplicationActionFields {
   readonly 'application-retry': unknown;
   /** Fails with the application's exception if the host has fallen back to an earlier version. */
   readonly 'application-confirm': unknown;
-  /** Has the next start delete the checkpoint, and deletes the offsets of the consumer group. */
-  readonly 'application-reset': { readonly checkpoint: string };
+  /** Has the next start delete the checkpoint. */
+  readonly 'application-reset': {
+    readonly checkpoint: string;
+    /** Only the group of a Spark application is the launcher's. Without its offsets, Kafka Streams would add its input to its restored state again. */
+    readonly deletesOffsets: boolean;
+  };
 }
 
 declare module '../../model/plan/action.js' {

@@ -7,7 +7,7 @@ import { formatActionResults } from '../../views/actions.js';
 export default class ApplicationsReset extends BaseCommand<typeof ApplicationsReset, ResetResult> {
   static override summary = 'Delete the checkpoint of an application, so that it starts over';
   static override description =
-    'Asks first. Stops the application, and deletes its checkpoint and the offsets of its consumer group. The application loses its state and begins at its starting offsets again, so its output may repeat. No record is deleted.';
+    'Asks first. Stops the application, and deletes its checkpoint. A Spark application also loses the offsets of its consumer group, and begins at its starting offsets again, so its output may repeat. A JVM program keeps its groups. No record is deleted.';
   static override examples = [example('totals', 'Count again from the beginning')];
   static override args = { name: Args.string({ required: true, description: 'Name of the application in the inventory.' }) };
 
