@@ -1,5 +1,5 @@
 // An application of the inventory, with what its host reports of it.
-import type { HostName } from '../../model/cluster.js';
+import type { Cluster, Host, HostName } from '../../model/cluster.js';
 import type { FactsByHost, HostFacts, ServiceFacts } from '../../model/facts.js';
 import { isApplication } from '../../model/queries/applications.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
@@ -20,8 +20,22 @@ export interface DeployedApplication {
   readonly state: ApplicationState | null;
   /** Why the installed version does not run, while an earlier one does. */
   readonly rejection: Failure | null;
-  /** The other hosts on which its service is running or starting. */
+  /** The other hosts on which its service is running or starting, and does not just wait for a checkpoint. */
   readonly activeElsewhere: readonly HostName[];
+}
+
+/** A host's record that the application has a checkpoint; see Checkpoint.java. */
+export interface Stamp {
+  readonly location: string;
+  readonly start?: string | undefined;
+  /** Whether the application has not run on this host since it was moved there. */
+  readonly isMoved?: boolean;
+}
+
+export function stampOn(host: Host, name: string, cluster: Cluster, facts: FactsByHost): Stamp | null {
+  const text = textOnHost(facts.get(host.name), applicationPathsOf(name, cluster, host).stamp);
+  const [location, start, moved] = text?.trim().split('\n') ?? [];
+  return location === undefined ? null : { location, start, isMoved: moved !== undefined };
 }
 
 export function deployedApplicationsOf(
@@ -46,9 +60,10 @@ export function deployedApplicationsOf(
       service,
       state: state?.pid === (service?.pid ?? service?.attemptPid) ? state : null,
       rejection: rejected === null ? null : parseRejection(rejected),
-      activeElsewhere: [...facts].flatMap(([name, other]) =>
-        other !== host && isServiceActive(other.services[instance.component]) ? [name] : [],
-      ),
+      activeElsewhere: cluster.hosts
+        .filter((other) => other.name !== instance.host.name && isServiceActive(facts.get(other.name)?.services[instance.component]))
+        .filter((other) => stampOn(other, application.name, cluster, facts)?.isMoved !== true)
+        .map(({ name }) => name),
     };
   });
 }

@@ -5,21 +5,15 @@ import type { FactsByHost } from '../../model/facts.js';
 import { actionHead, type Action } from '../../model/plan/action.js';
 import { isServiceActive } from '../../service-files/actions.js';
 import { baseDirOf } from '../../service-files/paths.js';
-import { applicationPathsOf } from '../model/paths.js';
 import { resetCommandOf } from '../model/remedies.js';
-import { textOnHost } from '../model/state.js';
 import type { AssignedHosts } from './assignments.js';
-import type { DeployedApplication } from './deployed.js';
+import { stampOn, type DeployedApplication, type Stamp } from './deployed.js';
 import { applicationNameOf } from '../../model/queries/applications.js';
 import { formatList } from '../../util/text.js';
 import { findApplication } from '../model/settings.js';
 
-interface UsedCheckpoint {
+interface UsedCheckpoint extends Stamp {
   readonly host: Host;
-  readonly location: string;
-  /** The further lines of the stamp; see Checkpoint.java. */
-  readonly start?: string | undefined;
-  readonly isMoved?: boolean;
 }
 
 const isLocal = ({ host, location }: UsedCheckpoint, cluster: Cluster): boolean => location.startsWith(`${baseDirOf(cluster, host)}/`);
@@ -29,11 +23,8 @@ const placeOf = (used: UsedCheckpoint, cluster: Cluster): string =>
 
 const usedCheckpointsOf = (name: string, cluster: Cluster, facts: FactsByHost): readonly UsedCheckpoint[] =>
   cluster.hosts.flatMap((host) => {
-    const [location, start, moved] =
-      textOnHost(facts.get(host.name), applicationPathsOf(name, cluster, host).stamp)
-        ?.trim()
-        .split('\n') ?? [];
-    return location === undefined ? [] : [{ host, location, start, isMoved: moved !== undefined }];
+    const stamp = stampOn(host, name, cluster, facts);
+    return stamp === null ? [] : [{ host, ...stamp }];
   });
 
 /**
@@ -51,6 +42,7 @@ export function planCheckpointMove(
   const left = used.find(
     (one) =>
       placeOf(one, cluster) !== target &&
+      one.isMoved !== true &&
       // A copy on a host that has returned after the application was moved has no claim to the state.
       [...assigned.reachable, instance.host.name].includes(one.host.name) &&
       isServiceActive(facts.get(one.host.name)?.services[instance.component]),
@@ -87,7 +79,9 @@ function lastStartOf(target: Host, used: readonly UsedCheckpoint[], { reachable,
   if (includesLostHost) return 'lost';
   const others = used.filter(({ host }) => host.name !== target.name);
   if (reachable.length === 0) return others[0]?.start;
-  return others.find(({ host }) => reachable.includes(host.name))?.start ?? 'none';
+  const previous = others.find(({ host }) => reachable.includes(host.name));
+  // The application has not run since its host was lost, so that host may return with the latest checkpoint.
+  return previous?.start === 'lost' ? undefined : (previous?.start ?? 'none');
 }
 
 /** A rename looks like a removal and a new application, and the checkpoint does not follow it. */

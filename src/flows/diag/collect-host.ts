@@ -1,3 +1,4 @@
+import { basename } from 'node:path/posix';
 import { formatList } from '../../util/text.js';
 import { baseDirOf } from '../../service-files/paths.js';
 import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
@@ -13,6 +14,7 @@ import { buildHostFactsRequest, optionalFiles } from '../../plan/resolve/resolve
 import type { DiagArchiveBuilder } from './collection.js';
 import { diagnosticQueries, type DiagnosticQuery } from '../../kafka/live.js';
 import { appliedInventoriesPath } from '../../plan/applied-inventories.js';
+import { isApplication } from '../../model/queries/applications.js';
 
 const LOG_LINES = 2000;
 const HOST_TIMEOUT_MS = 60_000;
@@ -63,8 +65,9 @@ function addFacts(archive: DiagArchiveBuilder, context: HostDiagContext, facts: 
     ...instancesPlacedOnHost(context.resolved, context.host.name).flatMap(({ layout }) => optionalFiles(layout)),
     appliedInventoriesPath(context.resolved.cluster, context.host),
   ];
+  const isApplicationRecord = (path: string): boolean => path.startsWith(`${base}run/`) && isApplication(basename(path));
   const absent = buildHostFactsRequest(context.resolved, context.host).files.filter(
-    (path) => facts.files[path]?.kind === 'absent' && !optional.includes(path),
+    (path) => facts.files[path]?.kind === 'absent' && !optional.includes(path) && !isApplicationRecord(path),
   );
   if (absent.length > 0) archive.addMissing(context.host.name, 'files', `not found: ${formatList(absent)}`);
 }

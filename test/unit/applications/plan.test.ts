@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
 import { applicationPathsOf } from '../../../src/applications/model/paths.js';
-import { renameWarnings } from '../../../src/applications/plan/moves.js';
+import { planCheckpointMove, renameWarnings } from '../../../src/applications/plan/moves.js';
 import { pendingApplicationNotes } from '../../../src/plan/pending-applications.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
 import { clusterWith, HOSTS, totalsOf } from '../../support/applications/fixtures.js';
 import { fileOf, freshHost, provisioned, runningService } from '../../support/fixtures/facts.js';
+import { decideReset } from '../../../src/applications/flows/reset.js';
 
 const resolvedWith = (keys: object) => resolveClusterFromInventory(clusterWith(keys));
 
@@ -27,4 +28,28 @@ it.each([true, false])('a new application beside a removed one is a possible ren
   const facts = new Map([[host.host, host]]);
   const expected = hasCheckpoint ? [expect.stringMatching(/totals is new.*\/mnt\/sums/)] : [];
   expect(renameWarnings([totalsOf(resolved, facts)], resolved.cluster, facts)).toEqual(expected);
+});
+
+it('an application that never ran on its new host can return to the host that was lost', () => {
+  const resolved = resolvedWith({ host: HOSTS[0] });
+  const stamps = ['id\n', 'lost\nmoved\n'];
+  const hosts = resolved.cluster.hosts.slice(0, 2).map((host, i) => {
+    const text = `${totalsOf(resolved).checkpoint}\n${stamps[i] ?? ''}`;
+    const files = { [applicationPathsOf('totals', resolved.cluster, host).stamp]: fileOf(text, 0o600) };
+    return freshHost(host.name, { services: { 'app-totals': runningService('') }, files });
+  });
+  const facts = new Map(hosts.map((host) => [host.host, host]));
+  const deployed = totalsOf(resolved, facts);
+  const assigned = { reachable: [HOSTS[1]], includesLostHost: false };
+  expect(planCheckpointMove(deployed, resolved.cluster, facts, assigned)).toEqual({ actions: [], refusals: [] });
+  expect(deployed.activeElsewhere).toEqual([]);
+});
+
+it.each([
+  [{}, true],
+  [{ type: 'java', file: 'counts.jar' }, false],
+])('a reset of %j deletes its offsets: %s', (keys, deletesOffsets) => {
+  const resolved = resolvedWith(keys);
+  const { stages } = decideReset('totals', { resolved, facts: provisioned(resolved) });
+  expect(stages.flatMap(({ actions }) => actions).filter(({ kind }) => kind === 'application-reset')).toMatchObject([{ deletesOffsets }]);
 });
