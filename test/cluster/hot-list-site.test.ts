@@ -172,7 +172,7 @@ describeGenerations('the hot list of a site', options, ({ bed, generation, fams,
   it("shows the previous day's pages after midnight, and links only paths on the site", async () => {
     const names = ['/posts/热 1', '/<img src=x onerror=alert(1)>', '//example.org/a', 'javascript:alert(1)', '/\\example.org'];
     await fams.succeed('launch', '--stop');
-    // The day of the totals never goes back, and the new zone's date may be earlier. A reset without a snapshot has no day.
+    // The day does not go back by a few minutes, and the new zone's date may be earlier. A reset without a snapshot has no day.
     await generation.beginAnew({ bed, faults, stream });
     await fams.succeed('hot', 'reset', '--yes');
     const { zone: soon, at } = midnightIn(MIDNIGHT_LEAD_S);

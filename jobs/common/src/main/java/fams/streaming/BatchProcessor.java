@@ -48,6 +48,7 @@ final class BatchProcessor {
   BatchProcessor(
       Snapshot start, CalculatorSettings settings, BaseSnapshotStore store, CalculatorStatus status, JobExit jobExit, Consumer<PublicList> publisher) {
     this.totals = new Totals(start, settings.weights, settings.top, settings.rules.readsPublicInput() ? new PageLimit(settings.weights, 1) : null);
+    totals.moveTo(settings.zone);
     this.publisher = publisher;
     this.settings = settings;
     this.store = store;

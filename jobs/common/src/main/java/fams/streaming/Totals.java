@@ -1,6 +1,8 @@
 package fams.streaming;
 
 import fams.records.Skip;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +14,8 @@ import java.util.TreeMap;
  * that it touches.
  */
 final class Totals {
+  private static final long CLOCK_TOLERANCE_MS = 600_000;
+
   private final TopPages top;
   private final PageLimit limit;
   private final Map<String, Long> skipped;
@@ -40,6 +44,17 @@ final class Totals {
     malformed = start.malformed;
     batchMs = start.batchMs;
     start.pages.forEach(this::add);
+  }
+
+  /**
+   * After a change to a zone with an earlier date, the totals go on under that date. Their day would otherwise lie ahead, and every record
+   * would be late. Only a new zone dates the last batch that long before the day.
+   */
+  void moveTo(ZoneId zone) {
+    String date = Instant.ofEpochMilli(batchMs + CLOCK_TOLERANCE_MS).atZone(zone).toLocalDate().toString();
+    if (batchMs == 0 || date.compareTo(day) >= 0) return;
+    day = date;
+    previousList = null;
   }
 
   DaySummary position() {

@@ -7,6 +7,7 @@ import static org.junit.Assert.assertNull;
 import static org.junit.Assert.assertTrue;
 
 import fams.records.Records;
+import java.time.ZoneId;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -49,6 +50,17 @@ public class SiteTotalsTest {
 
   private void restart() throws Exception {
     totals = restored(SnapshotCodec.read(SnapshotCodec.write(totals.snapshot(1, true))));
+  }
+
+  @Test
+  public void goesOnUnderTheEarlierDateOfANewZone() {
+    batch(0, event("/a", 0));
+    totals.moveTo(ZoneId.of("-12:00"));
+    assertEquals(date(0), totals.position().day);
+    totals.moveTo(ZoneId.of("-13:00"));
+    assertEquals(date(-1), totals.position().day);
+    batch(-1, event("/a", -1));
+    assertEquals(2, totals.position().records);
   }
 
   @Test
