@@ -6,6 +6,8 @@ import { z } from 'zod';
 const ANCHOR = '\n';
 /** Stands for what a plain string cannot match. */
 const GAP = '\0';
+/** The probes of load balancers, which the package lacks. */
+const HEALTH_CHECKS = ['kube-probe/', 'ELB-HealthChecker/', 'GoogleHC/', 'Envoy/HC', 'Consul Health Check', 'Amazon-Route53-Health-Check'];
 const TOKEN = /(?<atom>\\.|\[[^\]]*\]|\([^()]*\)|.)(?<quantifier>[*+?]|\{[^}]*\})?/g;
 
 /** The texts that a pattern without nested groups matches. */
@@ -32,5 +34,7 @@ const longestPartOf = (text: string): string => text.split(GAP).reduce((longest,
 /** A user agent that contains one of these belongs to a crawler or a tool. Loaded on demand, because the package has 540 kB. */
 export function crawlerSubstrings(): readonly string[] {
   const crawlers = z.array(z.object({ pattern: z.string() })).parse(createRequire(import.meta.url)('crawler-user-agents'));
-  return [...new Set(crawlers.flatMap(({ pattern }) => expand(pattern).map(longestPartOf)))];
+  const listed = crawlers.flatMap(({ pattern }) => expand(pattern).map(longestPartOf));
+  // Without the space, the name also matches Sogou's browsers.
+  return [...new Set([...listed.map((text) => (text === 'Sogou' ? 'Sogou ' : text)), ...HEALTH_CHECKS])];
 }

@@ -36,16 +36,47 @@ final class AccessLogLine {
   private static Request afterTime(byte[] line, int from, long timeMs) {
     int start = nextField(line, from);
     int end = closingQuote(line, start);
-    int statusEnd = end + 5;
-    if (statusEnd > line.length || line[end + 1] > ' ' || statusEnd < line.length && line[statusEnd] > ' ') return null;
-    int status = (int) NumberParser.parseLong(line, end + 2, statusEnd);
+    // A single number after the request is the size, if the status has preceded it.
+    int next = UrlText.indexOf(line, Math.min(line.length, end + 2), line.length, ' ') + 1;
+    int status = next >= line.length || line[next] == '"' ? statusAt(line, start - 5) : -1;
+    if (status < 0) status = statusAt(line, end + 2);
     if (status < 0) return null;
     boolean isGet = end - start > 4 && line[start] == 'G' && line[start + 1] == 'E' && line[start + 2] == 'T' && line[start + 3] == ' ';
     if (!isGet) return new Request(timeMs, false, status, NONE, NONE);
-    int agent = nextField(line, closingQuote(line, nextField(line, statusEnd)) + 1);
-    // A user agent may lack its closing quote, because syslog cuts long lines.
-    byte[] userAgent = Arrays.copyOfRange(line, agent, closingQuote(line, agent));
-    return new Request(timeMs, true, status, unescape(line, start + 4, endOfTarget(line, start + 4, end)), userAgent);
+    return new Request(timeMs, true, status, unescape(line, start + 4, endOfTarget(line, start + 4, end)), userAgent(line, end + 1));
+  }
+
+  /** Negative unless three digits stand alone there. */
+  private static int statusAt(byte[] line, int at) {
+    int end = at + 3;
+    boolean standsAlone = at > 0 && end <= line.length && line[at - 1] <= ' ' && (end == line.length || line[end] <= ' ');
+    return standsAlone ? (int) NumberParser.parseLong(line, at, end) : -1;
+  }
+
+  /**
+   * The second quoted field. If that cannot be a user agent, the format has no referer or a further field, and it is the first that can.
+   * It may lack its closing quote, because syslog cuts long lines.
+   */
+  private static byte[] userAgent(byte[] line, int from) {
+    int first = nextField(line, from);
+    int second = nextField(line, closingQuote(line, first) + 1);
+    int agent = second;
+    if (!canBeUserAgent(line, second)) {
+      agent = first;
+      while (agent < line.length && !canBeUserAgent(line, agent)) agent = nextField(line, closingQuote(line, agent) + 1);
+    }
+    return Arrays.copyOfRange(line, agent, closingQuote(line, agent));
+  }
+
+  /** False for `-`, a URL, a number and a list of addresses. */
+  private static boolean canBeUserAgent(byte[] line, int from) {
+    boolean hasLetter = false;
+    for (int i = from; i < line.length && line[i] != '"'; i++) {
+      if (line[i] == ':' && i + 1 < line.length && line[i + 1] == '/') return false;
+      if (hasLetter && (line[i] == '/' || line[i] == ' ')) return true;
+      hasLetter |= (line[i] | 0x20) > 'f' && (line[i] | 0x20) <= 'z';
+    }
+    return hasLetter;
   }
 
   /** The index after the next quote, or the length of the line. */

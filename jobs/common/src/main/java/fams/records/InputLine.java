@@ -18,7 +18,7 @@ public final class InputLine {
   public static String formatHint(Rules rules) {
     StringJoiner hint = new StringJoiner(", or ");
     if (rules.readsArticle) hint.add("page|clicks|minutes|like, such as page37|5|1.51|-1");
-    if (rules.readsAccessLog) hint.add("the common or combined log format, or Caddy's JSON");
+    if (rules.readsAccessLog) hint.add("the common or combined log format, or the JSON of Caddy or nginx");
     if (rules.readsJson) hint.add("JSON such as {\"page\":\"/posts/1\",\"clicks\":1,\"minutes\":1.5,\"like\":-1,\"time\":\"2015-04-17T12:00:00Z\"}");
     return hint.toString();
   }
@@ -38,7 +38,7 @@ public final class InputLine {
     if (missing != null) return "streaming.calculator.formats does not list " + missing;
     if (record.length > RecordReader.MAX_LINE_BYTES && rules.readsPublicInput()) return "the line is longer than " + RecordReader.MAX_LINE_BYTES + " bytes";
     JsonRecord json = rules.readsJson ? JsonRecord.parse(record, 0) : null;
-    if (json != null) return json.isEvent() ? "page, clicks, minutes, like or time has an invalid value" : "the object has no page";
+    if (json != null) return json.isEvent() ? json.invalidField(rules.zone) + " has an invalid value" : "the object has no page";
     return rules.readsPublicInput() ? "the line is in none of streaming.calculator.formats" : validate(record);
   }
 

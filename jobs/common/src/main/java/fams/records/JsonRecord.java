@@ -9,7 +9,7 @@ import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A JSON object: the site's own event, an entry of Caddy's access log, or a log shipper's envelope. Jackson comes with Spark. */
+/** A JSON object: the site's own event, an entry of an access log, or a log shipper's envelope. Jackson comes with Spark. */
 final class JsonRecord {
   static final JsonFactory FACTORY = new JsonFactory().disable(JsonFactory.Feature.INTERN_FIELD_NAMES);
   /** Stands for an object or an array, which is valid for no field. */
@@ -59,12 +59,32 @@ final class JsonRecord {
     return line == null ? null : line.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Returns null unless this is an entry of Caddy's access log. */
+  /** Returns null unless this is an entry of Caddy's access log, or of one whose keys are the names of nginx's variables. */
   Request request(ZoneId zone) {
-    long timeMs = Times.of(fields.getOrDefault("ts", ""), zone);
     double status = number("status", Double.NaN);
-    if (timeMs == PageView.NO_TIME || !(status < 1000) || !fields.containsKey("request.uri")) return null;
-    return new Request(timeMs, "GET".equals(fields.get("request.method")), (int) status, bytes("request.uri"), bytes("request.headers.User-Agent"));
+    if (!(status < 1000)) return null;
+    String[] requestLine = fields.getOrDefault("request", "").split(" ");
+    String target = firstOf(requestLine.length > 1 ? requestLine[1] : null, "request.uri", "request_uri");
+    long timeMs = Times.of(firstOf("", "ts", "time_iso8601", "time_local", "msec", "time", "timestamp", "@timestamp"), zone);
+    if (timeMs == PageView.NO_TIME || target == null) return null;
+    String method = firstOf(requestLine.length > 1 ? requestLine[0] : "", "request.method", "request_method", "method");
+    String userAgent = firstOf("", "request.headers.User-Agent", "http_user_agent", "user_agent");
+    return new Request(timeMs, method.equals("GET"), (int) status, target.getBytes(StandardCharsets.UTF_8), userAgent.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private String firstOf(String otherwise, String... paths) {
+    for (String path : paths) if (fields.containsKey(path)) return fields.get(path);
+    return otherwise;
+  }
+
+  /** The first field that makes an event invalid by itself. */
+  String invalidField(ZoneId zone) {
+    for (String path : new String[] {"clicks", "minutes", "stay", "like", "likes", "time"}) {
+      JsonRecord alone = new JsonRecord();
+      if (fields.containsKey(path)) alone.fields.put(path, fields.get(path));
+      if (alone.event("page", zone, PageView.NO_TIME) == null) return path;
+    }
+    return "page";
   }
 
   byte[] page() {

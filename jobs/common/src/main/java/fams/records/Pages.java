@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 /** Decides which page a URL names, and whether it counts. Immutable. */
 final class Pages {
   private final List<Glob> include;
+  /** The patterns of `include` that name the end of a page, such as `/wiki/*.js`, and so mean a page whatever its extension. */
+  private final List<Glob> includedEndings;
   private final List<Glob> exclude;
   private final Set<String> parameters;
   private final Set<String> staticExtensions;
@@ -20,6 +22,7 @@ final class Pages {
 
   Pages(Function<String, List<String>> rules) {
     include = globs(rules.apply("include"));
+    includedEndings = globs(rules.apply("include").stream().filter(pattern -> !pattern.endsWith("*")).collect(Collectors.toList()));
     exclude = globs(rules.apply("exclude"));
     parameters = new HashSet<>(rules.apply("parameters"));
     staticExtensions = new HashSet<>(rules.apply("staticExtensions"));
@@ -37,7 +40,7 @@ final class Pages {
     if (status / 100 != 2 && status != 304) return PageView.skipped(status / 100 == 3 ? Skip.REDIRECT : Skip.ERROR);
     String page = pageOf(request.target);
     if (page == null) return PageView.skipped(Skip.ERROR);
-    Skip skip = isStatic(page) ? Skip.STATIC : skipOf(page);
+    Skip skip = isStatic(page) && !anyMatches(includedEndings, page.getBytes(StandardCharsets.UTF_8)) ? Skip.STATIC : skipOf(page);
     if (skip == null && crawlers.occursInLine(request.userAgent, 0, request.userAgent.length)) skip = Skip.CRAWLER;
     return skip == null ? PageView.of(page, 1, 0, 0, request.timeMs) : PageView.skipped(skip);
   }
@@ -83,8 +86,9 @@ final class Pages {
   }
 
   private boolean isStatic(String page) {
-    int query = page.indexOf('?');
-    int end = query < 0 ? page.length() : query;
+    // A servlet container appends its session after a semicolon.
+    int end = 0;
+    while (end < page.length() && page.charAt(end) != '?' && !page.startsWith(";jsessionid=", end)) end++;
     int dot = page.lastIndexOf('.', end);
     return dot >= 0 && staticExtensions.contains(page.substring(dot + 1, end).toLowerCase(Locale.ROOT));
   }

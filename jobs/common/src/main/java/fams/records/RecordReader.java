@@ -1,5 +1,7 @@
 package fams.records;
 
+import java.nio.charset.StandardCharsets;
+
 /** Reads records in whichever of the configured formats they have. Not thread-safe. */
 public final class RecordReader {
   /** Holds the largest rules, which `feed` sends as a line. nginx writes up to 96 KiB: three fields of 8 KiB, each byte as four. */
@@ -35,18 +37,20 @@ public final class RecordReader {
     }
     JsonRecord record = brace == line.length ? null : JsonRecord.parse(line, brace);
     if (record == null) return null;
-    Request request = rules.readsAccessLog ? record.request(rules.zone) : null;
+    Request request = rules.readsAccessLog && !record.isEvent() ? record.request(rules.zone) : null;
     if (request != null) return rules.pages.viewOf(request);
     if (record.isEvent()) return rules.readsJson ? readEvent(record, timestampMs) : null;
     byte[] wrapped = mayUnwrap ? record.wrappedLine() : null;
     return wrapped == null ? null : readLogOrEvent(wrapped, timestampMs, false);
   }
 
-  /** A path is spelled as in an access log, so that the likes of a page meet its clicks. Any other name stays as it is. */
+  /** A path or an HTTP URL is spelled as in an access log, so that the likes of a page meet its clicks. Any other name stays as it is. */
   private PageView readEvent(JsonRecord record, long timestampMs) {
     byte[] name = record.page();
     boolean isPath = name.length > 0 && name[0] == '/' && (name.length == 1 || name[1] != '/');
-    return filtered(record.event(isPath ? rules.pages.pageOf(name) : PageView.page(name, name.length), rules.zone, timestampMs));
+    String start = new String(name, 0, Math.min(name.length, 8), StandardCharsets.ISO_8859_1);
+    boolean isUrl = start.startsWith("http://") || start.equals("https://");
+    return filtered(record.event(isPath || isUrl ? rules.pages.pageOf(name) : PageView.page(name, name.length), rules.zone, timestampMs));
   }
 
   private PageView filtered(PageView view) {

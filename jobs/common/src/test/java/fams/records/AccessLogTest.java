@@ -34,6 +34,9 @@ public class AccessLogTest {
         "192.0.2.1 - - [2015-04-17T20:00:00+08:00]" + rest, "192.0.2.1 - - " + TIME + " example.com" + rest,
         "192.0.2.1 - - " + TIME + " \"GET /a\" 200 -", line("GET /a HTTP/1.1", 304, "say \\\"hi\\\" \\\\"), get("http://example.com/a"),
         "192.0.2.1 - - " + TIME + rest + " \"http://example.com/\\\"Googlebot\" \"Mozilla/5.0 (cut", CADDY, "web caddy[7]: " + CADDY,
+        "192.0.2.1 - - " + TIME + " 200 \"GET /a HTTP/1.1\" 512 \"-\" \"Mozilla/5.0\"", "192.0.2.1 - - " + TIME + " 443" + rest,
+        json("{'time_local':'17/Apr/2015:20:00:00 +0800','request':'GET /a HTTP/1.1','status':'200','http_user_agent':'Mozilla/5.0'}"),
+        json("{'msec':'1429272000.000','request_method':'GET','request_uri':'/a?x=1','status':200}"),
         json("{'stream':'stdout','log':'" + get("/a").replace("\"", "\\\"") + "\\n'}"))) {
       PageView view = read(RULES, line);
       assertEquals(line, Arrays.asList("/a", 1L, NOON), Arrays.asList(view.page, view.clicks, view.timeMs));
@@ -41,12 +44,21 @@ public class AccessLogTest {
   }
 
   @Test
+  public void countsAStaticExtensionOnlyIfAPatternNamesIt() {
+    Rules rules = Records.rules(",'include':['/posts/*','/wiki/*.css']");
+    assertEquals(Arrays.asList("/wiki/A.css", "static"), Arrays.asList(outcome(rules, get("/wiki/A.css")), outcome(rules, get("/posts/a.css"))));
+  }
+
+  @Test
   public void givesTheReasonForALineThatDoesNotCount() {
     String[][] cases = {
       {"method", line("POST /a HTTP/1.1", 200, "-"), line("HEAD /a HTTP/1.1", 200, "-"), line("\\x16\\x03\\x01", 400, "-"), line("", 400, "-")},
       {"error", line("GET /a HTTP/1.1", 404, "-"), line("GET /a HTTP/1.1", 101, "-"), get("a"), CADDY.replace("200", "502")},
+      {"error", "192.0.2.1 - - " + TIME + " 404 \"GET /a HTTP/1.1\" 209 \"-\" \"Mozilla/5.0\""},
+      {"crawler", line("GET /a HTTP/1.1", 200, "Googlebot").replace("\"-\" ", ""), line("GET /a HTTP/1.1", 200, "curl/8").replace("\"-\"", "\"2001:db8::1\" \"-\"")},
+      {"/posts/1", json("{'page':'https://example.com/posts/1?utm=1#top'}")},
       {"redirect", line("GET /a HTTP/1.1", 301, "-")},
-      {"static", get("/a.css"), get("/A.CSS?v=3")},
+      {"static", get("/a.css"), get("/A.CSS?v=3"), get("/a.css;jsessionid=1")},
       {"crawler", line("GET /a HTTP/1.1", 200, "x (Googlebot/2.1)"), line("GET /a HTTP/1.1", 200, "curl/8"), CADDY.replace("Mozilla", "curl")},
       {"too-long", get("/" + new String(new char[400]).replace("\0", "%E7%83%AD"))},
       {"malformed", "", "a|1|1|1", get("/a").replace("17/Apr", "31/Apr"), get("/a").replace(" 200 ", " 2000 "), get("/a").substring(0, 55),
