@@ -11,6 +11,7 @@ import { needsSparkCluster } from '../../registry/inventory.js';
 /** Shorter Spark Streaming batches take longer to schedule than to process. */
 const MIN_INTERVAL_MS = 500;
 const MAX_INTERVAL_MS = 3_600_000;
+const FIRST_UNPRIVILEGED_PORT = 1024;
 
 export function checkStreamingSettings(context: InventoryRuleContext): void {
   const { cluster, problems, source } = context;
@@ -67,15 +68,28 @@ function checkHotListRules({ cluster: { streaming, hosts }, problems }: Inventor
       "does not list article, so the producer's samples count as malformed",
       'Set streaming.producer.samples to false.',
     );
+  if (!formats.includes('access-log')) return;
   // The pages of the other formats can have any name.
-  if (formats.some((format) => format !== 'access-log')) return;
+  const report = formats.length > 1 ? 'warning' : 'error';
   for (const key of ['include', 'exclude'] as const)
-    for (const pattern of calculator.rules[key].filter((text) => !/^[/*]/.test(text)))
-      problems.error(['streaming', 'calculator', 'pages', key], `${quoteForMessage(pattern)} matches no path`, 'Begin it with / or *.');
+    for (const pattern of calculator.rules[key]) {
+      const [path, quoted] = [['streaming', 'calculator', 'pages', key], quoteForMessage(pattern)];
+      const parameter = /\?([^*=&]+)=/.exec(pattern)?.[1];
+      if (!/^[/*]/.test(pattern)) problems[report](path, `${quoted} matches no path`, 'Begin it with / or *.');
+      else if (parameter !== undefined && !calculator.rules.parameters.includes(parameter))
+        problems[report](path, `${quoted} matches no page, because its parameter is dropped`, 'List the parameter in pages.parameters.');
+      else if (/\[.+\]/.test(pattern)) problems.warning(path, `${quoted} matches only pages with brackets`, 'Only * is a wildcard.');
+    }
 }
 
 function checkPublishPort({ cluster: { streaming, hosts }, problems }: InventoryRuleContext): void {
   const port = streaming.calculator.publish?.port;
+  if (port !== undefined && port < FIRST_UNPRIVILEGED_PORT)
+    problems.error(
+      ['streaming', 'calculator', 'publish', 'port'],
+      'can be used only by root',
+      'Choose a port such as 8091, and let nginx pass requests on to it.',
+    );
   const [conflict] = hosts
     .filter(({ roles }) => roles.includes('calculator'))
     .flatMap(({ settings }) => Object.entries(settings))

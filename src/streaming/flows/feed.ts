@@ -22,6 +22,10 @@ import { renderRules } from '../hot-list/rules.js';
 import { samplesWarningOf } from './feed/samples.js';
 import { parseFeedPreview, parseProducerSummary, type FeedCounts, type FeedPreview } from './feed/summary.js';
 import { sum } from '../../util/collections.js';
+import { hasUnlaunchedRules } from '../hot-list/change-notes.js';
+
+const UNLAUNCHED_RULES =
+  'Warning: the calculator still has other rules than the inventory. To count these lines by the new ones, run "fams-ops launch" and "fams-ops hot reset --recount".';
 
 export interface FeedOptions extends FlowOptions {
   readonly source: Readable;
@@ -64,8 +68,9 @@ export async function feed(options: FeedOptions): Promise<Outcome<FeedResult>> {
     const startedAt = performance.now();
     const { calculator } = cluster.streaming;
     const mode = options.isPlan ? 'plan' : calculator.rules === undefined ? null : 'send';
-    const warning = samplesWarningOf(observation);
-    if (warning !== null) await options.onDiagnostics({ stream: 'stderr', bytes: Buffer.from(`${warning}\n`) });
+    const isEarly = !options.isPlan && hasUnlaunchedRules(observation.resolved, observation.facts);
+    for (const warning of [samplesWarningOf(observation), isEarly ? UNLAUNCHED_RULES : null].filter((text) => text !== null))
+      await options.onDiagnostics({ stream: 'stderr', bytes: Buffer.from(`${warning}\n`) });
     const counts = await runProducer(session, stdinProducerCommand(placed.instance, observation.resolved, mode), {
       ...options,
       rules: mode === null ? null : renderRules(calculator),

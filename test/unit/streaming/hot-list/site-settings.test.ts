@@ -51,6 +51,8 @@ describe('the inventory', () => {
     [{ pages: { include: ['^/posts/.*'] } }, /looks like a regular expression/],
     [{ pages: { include: ['https://example.com/*'] } }, /has a scheme and a host/],
     [{ formats: ['access-log'], pages: { exclude: ['admin/*'] } }, /matches no path/],
+    [{ formats: ['access-log'], pages: { include: ['/view.php?t=*'] } }, /its parameter is dropped/],
+    [{ publish: { port: 80 } }, /only by root/],
     [{ pages: { parameters: ['t=7'] } }, /not the name of a query parameter/],
     [{ publish: { port: 8091, origins: ['*'] } }, /not an origin/],
     [{ publish: { port: 8091, origins: ['https://example.com/forum'] } }, /not an origin/],
