@@ -28,7 +28,7 @@ export default class Feed extends BaseCommand<typeof Feed, FeedResult> {
     }),
   };
   static override flags = {
-    plan: Flags.boolean({ summary: "Show what the inventory's rules would count, and send nothing.", exclusive: ['rate'] }),
+    plan: Flags.boolean({ default: false, summary: "Show what the inventory's rules would count, and send nothing.", exclusive: ['rate'] }),
     rate: Flags.integer({ min: 1, max: 10_000_000, helpValue: 'N', summary: 'Maximum number of lines to send per second.' }),
     on: Flags.string({ helpValue: 'HOST', summary: 'Host to send from. Default: the first host with the producer role.' }),
   };

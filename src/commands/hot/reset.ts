@@ -10,7 +10,7 @@ export default class HotReset extends BaseCommand<typeof HotReset, HotResetResul
     "Asks first. Stops the calculators, discards today's totals and starts them again. No record is deleted, so --recount can undo a reset to zero on the same day.";
   static override examples = [example('', 'Remove the sample pages'), example('--recount', "Apply new rules to today's earlier records")];
   static override flags = {
-    recount: Flags.boolean({ summary: "Count today's records in the topic again, instead of starting from zero." }),
+    recount: Flags.boolean({ default: false, summary: "Count today's records in the topic again, instead of starting from zero." }),
   };
 
   protected override async act({ flags }: CommandInput<typeof HotReset>, flow: FlowOptions): Promise<Outcome<HotResetResult>> {
