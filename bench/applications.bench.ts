@@ -113,6 +113,7 @@ describeCluster(
           memory: '64m',
         }));
         await fams.writeInventory({ applications });
+        await fams.bundle();
         await fams.succeed('launch', '--yes');
         const run = (): Promise<undefined> => fams.succeed('launch').then(() => undefined);
         return runInterleaved([{ name: `${count} running`, run }], ROUNDS * SHORT_RUN_FACTOR);
