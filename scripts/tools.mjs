@@ -10,6 +10,7 @@ export const TOOLS = {
   flake8: 'flake8',
   git: 'git',
   goaccess: 'goaccess',
+  strace: 'strace',
   ip: 'iproute2',
   iptables: 'iptables',
   javac: 'default-jdk-headless',

@@ -24,3 +24,14 @@ it.each([
   expect(exitCode).toBe(4);
   expect(stdout).toContain(remedy);
 });
+
+it('refuses a sudo that traces its commands', { tags: ['strace'] }, async () => {
+  const host = operator();
+  onTestFinished(() => host.remove());
+  symlinkSync(host.script('shift 5; exec strace -o /dev/null "$@"'), join(host.home, 'sudo'));
+  const { server, user } = await openSshFixture({ profile: `PATH=${host.home}:$PATH` });
+  const inventory = user.write('fams.yaml', `cluster: fams\nssh: { user: admin, runAs: fams, port: ${server.port} }\nhosts: [127.0.0.1]\n`);
+  const env = { ...user.env, FAMS_OPS_INVENTORY: inventory };
+  const { exitCode, stdout } = await execa(process.execPath, [PROGRAM, 'status'], { env, extendEnv: false, reject: false });
+  expect([exitCode, stdout]).toEqual([4, expect.stringContaining('Defaults:admin !log_subcmds, !intercept')]);
+});

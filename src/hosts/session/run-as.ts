@@ -35,14 +35,19 @@ class SudoFailure extends Error {
   }
 }
 
-/** @throws AppError HOST_LOGIN_REFUSED unless sudo starts a shell */
+/** With `log_subcmds` or `intercept`, sudo traces the shell, and a process that outlives sudo can no longer run commands. */
+const PRINT_TRACER = `[ ! -r /proc/$$/status ] || while read -r key value; do [ "$key" != TracerPid: ] || echo "$value"; done </proc/$$/status`;
+const TRACED = 'sudo traces the commands, so services and maintenance would fail once it has ended';
+
+/** @throws AppError HOST_LOGIN_REFUSED unless sudo starts a shell whose children can outlive it */
 export async function requireSudo(session: HostSession, runAs: RunAs, options: RunScriptOptions): Promise<void> {
-  const outcome = await session.run(':', [], options);
+  const outcome = await session.run(PRINT_TRACER, [], options);
   if (outcome.kind === 'refused' && outcome.startupOutput !== undefined)
     throw sudoError([session.host], new SudoFailure(sanitizeToSingleLine(outcome.startupOutput), runAs));
   if (outcome.kind === 'exit' && outcome.code !== 0)
     throw sudoError([session.host], new SudoFailure(sanitizeToSingleLine(outcome.stderr), runAs));
-  requireScriptSuccess(session, outcome, `start a shell as ${runAs.account} through sudo`);
+  const { stdout } = requireScriptSuccess(session, outcome, `start a shell as ${runAs.account} through sudo`);
+  if (Number(stdout) > 0) throw sudoError([session.host], new SudoFailure(TRACED, runAs));
 }
 
 /** One error for all hosts if each of them needs the same change to sudo; otherwise null. */
@@ -71,6 +76,7 @@ function remedyOf({ message, runAs: { login, account } }: SudoFailure): string {
   const addRule = add(`${login} ALL=(${account}) NOPASSWD: /bin/sh`);
   if (/unknown user|user '.*' not found/.test(message))
     return `Correct ssh.runAs, or create the account as root: "useradd --create-home --shell /usr/sbin/nologin ${account}".`;
+  if (message === TRACED) return `As root, ${add(`Defaults:${login} !log_subcmds, !intercept`)}`;
   if (message.includes('must have a tty')) return `As root, ${add(`Defaults:${login} !requiretty`)}`;
   if (message.includes('/bin/sh: Permission denied')) return `As root, ${add(`Defaults:${login} !noexec`)}`;
   return /env: .*sudo.*No such file/.test(message) ? `As root, install sudo, then ${addRule}` : `As root, ${addRule}`;
