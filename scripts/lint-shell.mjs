@@ -1,6 +1,6 @@
 // Runs ShellCheck on the shell scripts. It leaves out the *.run and *.before templates, whose placeholders look like unquoted variables.
 import { spawnSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findInPath } from './tools.mjs';
@@ -21,6 +21,8 @@ const EXEMPT = [
 ];
 
 const DEADLINE_MS = 300_000;
+const REQUIRES = /^# requires: (.+)$/m;
+const UNSET_VARIABLE = 'SC2154';
 
 /** Skips hidden folders, such as the downloads in bench/.peers. */
 function scriptsIn(folder) {
@@ -29,6 +31,19 @@ function scriptsIn(folder) {
     if (entry.isDirectory()) return entry.name.startsWith('.') ? [] : scriptsIn(path);
     return path.endsWith('.sh') ? [path] : [];
   });
+}
+
+/** The text that loadRemoteScript sends to a host. */
+function joined(path) {
+  const text = readFileSync(path, 'utf8');
+  const required = (REQUIRES.exec(text)?.[1].split(' ') ?? []).filter((name) => name !== 'nothing');
+  return [...required.map((name) => joined(`templates/scripts/${name}.sh`)), text].join('\n');
+}
+
+function shellcheck(args, input = '') {
+  const { status, error } = spawnSync('shellcheck', args, { input, stdio: ['pipe', 'inherit', 'inherit'], timeout: DEADLINE_MS });
+  if (error !== undefined) process.stderr.write(`ShellCheck did not finish: ${error.message}\n`);
+  return status === 0;
 }
 
 if (findInPath('shellcheck') === undefined) {
@@ -42,6 +57,10 @@ if (findInPath('shellcheck') === undefined) {
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 const scripts = [...WITHOUT_EXTENSION, ...FOLDERS.flatMap(scriptsIn)].filter((path) => !EXEMPT.includes(path));
-const { status, error } = spawnSync('shellcheck', ['--external-sources', ...scripts], { stdio: 'inherit', timeout: DEADLINE_MS });
-if (error !== undefined) process.stderr.write(`ShellCheck did not finish: ${error.message}\n`);
-process.exitCode = status ?? 1;
+const results = [shellcheck(['--external-sources', ...scripts])];
+for (const path of scripts.filter((one) => REQUIRES.test(readFileSync(one, 'utf8')))) {
+  const isComplete = shellcheck(['--norc', '--shell=sh', `--include=${UNSET_VARIABLE}`, '-'], joined(path));
+  if (!isComplete) process.stderr.write(`${path} reads a variable that neither it nor a script in its "# requires:" line sets.\n`);
+  results.push(isComplete);
+}
+process.exitCode = results.every(Boolean) ? 0 : 1;

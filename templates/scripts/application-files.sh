@@ -3,6 +3,7 @@
 #   reset=CHECKPOINT    has the next start with that checkpoint delete it
 #   forget-checkpoint   removes the record that the application has had a checkpoint on this host
 #   uninstall           removes the stopped application, except for its checkpoint, that record and its logs
+# requires: nothing
 base=$1
 component=$2
 run=$base/run/$component

@@ -3,6 +3,7 @@
 #   create: makes the directory TOKEN in DIR, on one host.
 #   join:   finds it from another host and writes into it, as an executor does in a checkpoint that the driver created.
 #   remove: deletes it.
+# requires: nothing
 step=$1
 dir=$2
 token=$dir/$3

@@ -1,4 +1,5 @@
 # submit-unpack.sh RUN STEP...: fills the directory of a run. A step is `unpack ARCHIVE` or `write NAME TEXT`. Prints the libraries' jars.
+# requires: nothing
 run=$1
 shift
 umask 077

@@ -10,10 +10,16 @@ const cache = new Map<string, string>();
 
 export const concatRemoteScripts = (...names: readonly string[]): string => names.map(loadRemoteScript).join('\n');
 
+/** The scripts that a header line `# requires: NAME...` lists come first. `lint:shell` joins them in the same way. */
 export function loadRemoteScript(name: string): string {
-  const text = cache.get(name) ?? readFileSync(new URL(`${name}.sh`, SCRIPTS_DIR), 'utf8');
+  const text = cache.get(name) ?? withRequiredScripts(readFileSync(new URL(`${name}.sh`, SCRIPTS_DIR), 'utf8'));
   cache.set(name, text);
   return text;
+}
+
+function withRequiredScripts(text: string): string {
+  const required = /^# requires: (?!nothing$)(.+)$/m.exec(text)?.[1]?.split(' ') ?? [];
+  return [...required.map(loadRemoteScript), text].join('\n');
 }
 
 const OUTPUT_TAIL_LINES = 5;
