@@ -15,6 +15,11 @@ const inventory: TestInventory = { hosts: [1, 2, 3], access: 'closed', topics: [
 const KILL_POINTS = [/write \S+cluster\.id/, /format \S+kafka-controller/, /start kafka/, /== Create and update topics/];
 const records = (from: number, to: number): readonly string[] => Array.from({ length: to - from }, (_, i) => `record ${from + i}`);
 
+/** The checks that see an election of the active controller, or a fenced broker. */
+const FAIL_WHILE_FENCED = ['controller.quorum', 'kafka.registered', 'kafka.leader', 'kafka.isr', 'kafka.metadata'];
+/** An election, a broker's session, its search for the new controller, and a run of verify that waits for the frozen one. */
+const MAX_FENCED_MS = 60_000;
+
 describeCluster('Kafka 4 failures', { hosts: 4, generation: KAFKA_4, inventory, deploy: 'nothing' }, ({ bed, fams, kcat, kcatOn }) => {
   const clusterIdsOn = async (host: number): Promise<string> =>
     (await bed.user(host, ['sh', '-c', 'cat /home/fams/kafka-*/meta.properties | grep ^cluster.id= | sort -u'])).stdout.trim();
@@ -54,13 +59,18 @@ describeCluster('Kafka 4 failures', { hosts: 4, generation: KAFKA_4, inventory, 
     const faults = new Faults(bed);
     await faults.signal(active, 'controller', 'STOP');
     try {
-      let lastProblem = { at: performance.now(), detail: 'none' };
+      const frozenAt = performance.now();
+      const failed = new Set<string>();
+      let lastProblem = { at: frozenAt, detail: 'none' };
       await waitUntil('all brokers to stay registered for longer than a session', 120_000, async () => {
         const { checks } = (await fams.run('verify', '--fast')).result;
         const bad = checks.filter(({ id, status }) => status === 'crit' || (id === 'kafka.registered' && status !== 'ok'));
         if (bad.length > 0) lastProblem = { at: performance.now(), detail: JSON.stringify(bad) };
+        for (const { id } of bad) failed.add(id);
         return performance.now() - lastProblem.at > 20_000 || lastProblem.detail;
       });
+      expect([...failed].filter((id) => !FAIL_WHILE_FENCED.includes(id))).toEqual([]);
+      expect(lastProblem.at - frozenAt, lastProblem.detail).toBeLessThan(MAX_FENCED_MS);
     } finally {
       await faults.signal(active, 'controller', 'CONT');
     }

@@ -114,6 +114,7 @@ describeCluster('a standby on a slow link', { hosts: 2, generation: KAFKA_4, dep
       await from.consume('billing', 'orders', backlog - 3000);
       await limitTo(mbit);
     });
+    expect((await to.dump('orders')).length).toBeLessThan(total);
     await to.fams.succeed('failover', '--yes', '--allow', 'downtime');
     await expectEqualLogs(total);
     expect(await to.consume('billing', 'orders', 0)).toHaveLength(3000);
