@@ -104,7 +104,7 @@ const deciderFor =
     participants: readonly ProvisionParticipant[],
   ): Reconciler<DeployResult>['decide'] =>
   async (observed, run, probing) => {
-    const planned = await withMovedHosts(observed, run.options.limit, (current) =>
+    const planned = await withMovedHosts(observed, run.options, (current) =>
       withFullDisksRepaired(current, run, (freed, canProbe) =>
         planKafkaTier(freed, run, probing && canProbe, { participants, removeUsers }),
       ),

@@ -33,13 +33,13 @@ const changeAll = (facts: FactsByHost, change: (i: number) => Partial<HostFacts>
 const failWith = (code: AppError['code']) => (): Promise<never> => Promise.reject(new AppError(code, code, { todo: [] }));
 const unanswered = failWith('WIRE_FAILED');
 
-/** @returns the refusals, or else the stages and their risks */
-async function planFor(
+function decideFor(
   hosts: readonly string[],
   facts = movedTo(hosts),
   dial: HostSession['dial'] = unanswered,
   limit: readonly string[] = [],
-): Promise<string> {
+  interactive = false,
+): ReturnType<typeof withMovedHosts> {
   const { cluster, bundles, trust } = kraftCluster({ hosts }).resolved;
   const resolved = resolveCluster(cluster, bundles, facts, {}, '', trust);
   const unused = (): never => expect.unreachable();
@@ -50,11 +50,16 @@ async function planFor(
     dial: unanswered,
   };
   const reads = readsOf({ reach: new Map(), facts: new Map([...facts].map(([name, host]) => [name, read(host)])) }, resolved, live);
-  const { refusals, stages } = await withMovedHosts(
+  return withMovedHosts(
     { resolved, facts, reads, factErrors: new Map(), metadata: { ok: false, reason: 'down' } },
-    limit,
+    { limit, questions: { interactive } },
     (observed) => Promise.resolve(decideProvision(observed)),
   );
+}
+
+/** @returns the refusals, or else the stages and their risks */
+async function planFor(...args: Parameters<typeof decideFor>): Promise<string> {
+  const { refusals, stages } = await decideFor(...args);
   if (refusals.length > 0) return textOf(refusals);
   return stages.map(({ id, actions }) => id + actions.flatMap(({ risks }) => risks.map(({ name }) => `(${name})`)).join('')).join(' ');
 }
@@ -113,4 +118,12 @@ it('refuses an unmounted disk, the data of another cluster, and --limit', async 
   const foreign = changeHost(movedTo(NEW), 'new2', ({ files }) => ({ files: { ...files, [`${DIR}/meta.properties`]: meta } }));
   expect(await planFor(NEW, foreign)).toContain(`${DIR} on new2 belongs to the Kafka cluster xxx`);
   expect(await planFor(NEW, movedTo(NEW), unanswered, ['new1'])).toContain('without --limit');
+});
+
+it.each([
+  [true, 'Write to the metadata log?'],
+  [false, undefined],
+])('warns before it writes to the metadata log, and asks only on a terminal (%s)', async (interactive, question) => {
+  const { warnings, confirmation } = await decideFor(NEW, movedTo(NEW), unanswered, [], interactive);
+  expect([warnings?.join(), confirmation]).toEqual([expect.stringContaining('which Kafka does not support'), question]);
 });

@@ -11,6 +11,13 @@ import { latestQuorum } from './voters.js';
 
 const DIAL_TIMEOUT_MS = 4000;
 const HANDSHAKE_TIMEOUT_MS = 15_000;
+/** OpenSSL's errors for a reply that is no TLS server's. */
+const NOT_TLS_CODES = [
+  'ERR_SSL_WRONG_VERSION_NUMBER',
+  'ERR_SSL_PACKET_LENGTH_TOO_LONG',
+  'ERR_SSL_UNKNOWN_PROTOCOL',
+  'ERR_SSL_UNEXPECTED_MESSAGE',
+];
 
 export const addressChangeSource = defineClusterDataSource<AddressChange>({
   id: 'previous-addresses',
@@ -43,13 +50,31 @@ async function probe(
     const inUse = resolved.cluster.hosts.flatMap((other) => [other.address, ...(facts.get(host)?.names[other.address] ?? [])]);
     if (inUse.includes(address)) return 'none';
     const options = { host: address, deadlineMs: HANDSHAKE_TIMEOUT_MS, signal };
-    // Any other service may have been given the address.
-    const certificate = await fetchPeerCertificate(() => Promise.resolve(socket), options).catch(() => '');
+    const certificate = await fetchPeerCertificate(() => Promise.resolve(socket), options).catch((error: unknown) =>
+      emptyIfNotTls(error, `${address}:${port}`),
+    );
     const issuer = parseCertificate(certificate)?.issuer;
     return issuer !== undefined && commonNamesIn(resolved.trust?.authorities ?? '').includes(issuer) ? 'original' : 'none';
   } finally {
     socket.destroy();
   }
+}
+
+/** Any other service may have been given the address. But silence or a closed connection can be the original, paused or overloaded. */
+export function emptyIfNotTls(error: unknown, endpoint: string): '' {
+  const cause = error instanceof AppError ? error.cause : undefined;
+  if (cause instanceof Error && 'code' in cause && NOT_TLS_CODES.includes(String(cause.code))) return '';
+  if (error instanceof AppError && error.code === 'INTERRUPTED') throw error;
+  throw new AppError(
+    'NOT_READY',
+    `Something listens at the previous address ${endpoint}, but did not complete a TLS handshake. Nothing was changed.`,
+    {
+      todo: [
+        `It may be the original of this host, and both would then run with the same ids. Stop what listens at ${endpoint}, then run the same command again.`,
+      ],
+      cause: error,
+    },
+  );
 }
 
 /** Any other error, such as a lost SSH connection, means that the address was not probed. */
