@@ -18,6 +18,7 @@ import type { ArchiveDistributor } from './relay.js';
 import type { tryJava } from '../hosts/java-trial.js';
 import type { readLastSnapshot } from './last-snapshot.js';
 import type { Checkout } from '../plan/inventory-standing.js';
+import type { probeWrite } from '../hosts/write-probe.js';
 
 /** All I/O needed to apply a plan. Tests inject simulated implementations. */
 export interface ApplyDependencies {
@@ -29,6 +30,7 @@ export interface ApplyDependencies {
   /** Returns the error of a service that keeps crashing, or null while its supervisor has not given up. */
   readonly serviceFailure: (live: LiveCluster, host: HostName, service: ServiceDefinition) => Promise<AppError | null>;
   readonly tryJava: typeof tryJava;
+  readonly probeWrite: typeof probeWrite;
   readonly clock: Clock;
   /** Returns this process's identity, which other runs see as the holder of the cluster lock. */
   readonly holder: typeof currentProcessAsLockHolder;

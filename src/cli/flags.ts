@@ -9,26 +9,20 @@ const ALL_RISKS: readonly RiskName[] = [...PROVISION_RISKS, 'split-brain'];
 
 export const commaSeparated = { delimiter: ',', multiple: true, multipleNonGreedy: true } as const;
 
-const allowFlagFor = (risks: readonly RiskName[]) =>
+const allowFlagFor = (risks: readonly RiskName[], shown = risks) =>
   Flags.string({
     multiple: true,
     multipleNonGreedy: true,
     options: [...risks],
     helpValue: 'RISK',
-    summary: `Accept a risk by name: ${risks.join(', ')}. Can be repeated.`,
+    summary: `Accept a risk by name: ${shown.join(', ')}. Can be repeated.`,
   });
 
 export const allowRiskFlag = allowFlagFor(RISKS);
 export const allowProvisionRiskFlag = allowFlagFor(PROVISION_RISKS);
 
-/** Variant of --allow for commands that cannot disrupt clients. */
-export const allowOlderReleaseFlag = Flags.string({
-  multiple: true,
-  multipleNonGreedy: true,
-  options: ['older-release'],
-  helpValue: 'older-release',
-  summary: 'Also start services that were set up by a newer version of fams-ops.',
-});
+/** Accepts all risks, as released commands do, but lists in the help only those that the command can raise. */
+export const allowFlagShowing = (...shown: readonly RiskName[]) => allowFlagFor(RISKS, shown);
 
 export const withoutHostsFlag = Flags.string({
   ...commaSeparated,

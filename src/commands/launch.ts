@@ -9,7 +9,7 @@ import { deployErrorLines } from '../views/quiet-findings.js';
 import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import {
   listAllChangesFlag,
-  allowRiskFlag,
+  allowFlagShowing,
   rollingRestartOptionsOf,
   toRiskNames,
   rollingRestartFlags,
@@ -39,7 +39,7 @@ export default class Launch extends BaseCommand<typeof Launch, DeployResult | Se
       summary: "Rotate Spark's shared secret on all hosts and restart Spark.",
       exclusive: ['stop', 'limit', 'without'],
     }),
-    allow: allowRiskFlag,
+    allow: allowFlagShowing('downtime', 'programs', 'older-release'),
     without: withoutHostsFlag,
     ...rollingRestartFlags,
   };

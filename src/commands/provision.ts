@@ -15,11 +15,14 @@ import {
   withoutHostsFlag,
 } from '../cli/flags.js';
 
+const ROTATION_AND_REMOVAL = 'ROTATION AND REMOVAL';
+
 const removeUser = Flags.string({
   delimiter: ',',
   multiple: true,
   multipleNonGreedy: true,
   helpValue: 'NAME,',
+  helpGroup: ROTATION_AND_REMOVAL,
   summary:
     'Delete these users, which are no longer in the inventory. Their applications lose all access. A user that is still in it loses only its previous credential.',
 });
@@ -37,12 +40,15 @@ export default class Provision extends BaseCommand<typeof Provision, DeployResul
   static override flags = {
     plan: Flags.boolean({ summary: 'Show the planned changes without applying them.' }),
     'new-certificates': Flags.boolean({
+      helpGroup: ROTATION_AND_REMOVAL,
       summary: 'Rotate the CA and all certificates without downtime, for example after a host is compromised (Kafka 4).',
     }),
     'new-client-ca': Flags.boolean({
+      helpGroup: ROTATION_AND_REMOVAL,
       summary: 'Replace the CA that issues client certificates. Users with "certificate: true" are cut off until they get a new config.',
     }),
     'new-mirror-password': Flags.boolean({
+      helpGroup: ROTATION_AND_REMOVAL,
       summary: 'Replace the passwords with which the mirror reads the primary and the standby (Kafka 4).',
     }),
     finalize: Flags.boolean({
@@ -51,6 +57,7 @@ export default class Provision extends BaseCommand<typeof Provision, DeployResul
     only: Flags.option({
       options: ['certificates'] as const,
       helpValue: 'certificates',
+      helpGroup: ROTATION_AND_REMOVAL,
       exclusive: ['new-certificates', 'new-client-ca', 'new-mirror-password', 'finalize', 'remove-user', 'remove-connector'],
       summary: 'Only load the files in tls into the running brokers, without a restart. For a renewal hook (Kafka 4).',
     })(),
@@ -59,6 +66,7 @@ export default class Provision extends BaseCommand<typeof Provision, DeployResul
     without: withoutHostsFlag,
     'remove-user': removeUser,
     'remove-connector': Flags.string({
+      helpGroup: ROTATION_AND_REMOVAL,
       ...commaSeparated,
       helpValue: 'NAME,',
       summary: 'Delete these connectors, which are no longer in the inventory. Their offsets stay.',

@@ -20,6 +20,7 @@ import { componentNamed, requireKnownComponents, hostAndComponentFilter } from '
 import { resolveClusterFromInventory } from '../run/assumed.js';
 import { withParticipants } from '../run/participants.js';
 import { provisionParticipantsOf } from '../registry/flows.js';
+import { decideElections } from './elect-leaders.js';
 
 export interface ServiceControlResult {
   readonly changes: number;
@@ -32,6 +33,8 @@ export interface ServiceControlOptions extends ClusterChangeOptions {
   readonly verb: 'start' | 'stop' | 'restart';
   /** Empty means all components. */
   readonly components: readonly string[];
+  /** For `start`: run unclean leader elections instead of starting services. */
+  readonly electsLeaders?: boolean;
 }
 
 /** Returns an error if a service to start is not installed. Reports only the first, because one command installs them all. */
@@ -91,11 +94,15 @@ export function controlServices(options: ServiceControlOptions): Promise<Outcome
   const validate = (cluster: Cluster): void => requireKnownComponents(resolveClusterFromInventory(cluster), components);
   const participants = verb === 'stop' ? [] : provisionParticipantsOf({});
   const decide = async (observed: ClusterObservation, run: Run): Promise<ReconcileDecision> => {
+    if (options.electsLeaders === true) return decideElections(observed, run);
     let decision = decideServiceActions({ ...options, components: components.map((name) => componentNamed(name, run.cluster)) })(observed);
     for (const one of participants) decision = (await one.planStart?.(decision, observed, run)) ?? decision;
     return decision;
   };
+  // An election is what goes on without the hosts that are down, so they do not make it partial.
+  const finish = (applied: ApplyResult, run: Run): Outcome<ServiceControlResult> =>
+    buildResult(applied, options.electsLeaders === true ? { ...run, skippedHosts: new Set() } : run);
   return withCommandRun({ command: verb, subject: components, installs: null, validate, hostPolicy: SKIP_UNREACHABLE }, options, (run) =>
-    withParticipants(run, participants, (current) => reconcile(current, { decide, finish: buildResult }, { ...options, planOnly: false })),
+    withParticipants(run, participants, (current) => reconcile(current, { decide, finish }, { ...options, planOnly: false })),
   );
 }

@@ -12,6 +12,8 @@ export interface DataDirScan {
   /** Whether a running process has loaded the directory. */
   readonly isLoaded: boolean;
   readonly damaged: readonly DamagedFile[];
+  /** The names of the files that exist, but could not be read. */
+  readonly unreadable?: readonly string[];
 }
 
 /** The arguments of templates/scripts/set-aside.sh, which describes the modes. */

@@ -23,6 +23,7 @@ import type { PlacedInstance, ResolvedCluster } from './resolved.js';
 import type { Acl, AclChange, ClientQuota, CredentialsAndAcls, ClientLogin } from './acls.js';
 import type { TransactionAdmin } from './transactions.js';
 import type { ListenerCertificate, ListenerEndpoint } from './pki.js';
+import type { ReplicaComparison } from './incomplete-replicas.js';
 
 /** Every call finishes within the timeout that the client was created with, and throws if there is no response. */
 export interface KafkaAdmin {
@@ -86,6 +87,8 @@ export interface KafkaAdmin {
   /** For topic changes while no broker runs. Absent on Kafka versions where they never need one. */
   readonly viaControllers?: Pick<KafkaAdmin, 'alterTopics' | 'deleteTopics'>;
   readonly log: RecordLog;
+  /** Compares the files of the replicas on the reachable hosts. Absent for a cluster without hosts that fams-ops can read. */
+  readonly compareReplicas?: (metadata: ClusterMetadata) => Promise<ReplicaComparison>;
   /** Absent on Kafka versions whose followers serve no consumers. */
   readonly replica?: (broker: number, partition: PartitionId) => ReplicaReader;
   /** Null on Kafka versions without feature levels. */

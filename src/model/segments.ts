@@ -24,5 +24,3 @@ export interface BrokerFiles {
   /** The topic whose files a repair has deleted last, if the broker has not been started since. */
   readonly repairedTopic: string | null;
 }
-
-export const replicaDirName = ({ topic, partition }: PartitionId): string => `${topic}-${partition}`;

@@ -24,6 +24,7 @@ import { systemClock } from '../util/clock.js';
 import { tryJava } from '../hosts/java-trial.js';
 import { readLastSnapshot } from '../apply/last-snapshot.js';
 import { readCheckout } from './checkout.js';
+import { probeWrite } from '../hosts/write-probe.js';
 
 export interface Run {
   /** Command name, as recorded in the lock and the journal. */
@@ -62,6 +63,7 @@ export const REAL_DEPENDENCIES: ApplyDependencies = {
   runtimeOf,
   serviceFailure: detectServiceFailure,
   tryJava,
+  probeWrite,
   clock: systemClock,
   holder: currentProcessAsLockHolder,
   isDead: isLockHolderDead,

@@ -1,8 +1,9 @@
-// What takes the space on the disks that are low. A host with enough space costs no request.
+// What takes the space on the disks that are low or have stray replicas. Any other host costs no request.
 import { loadRemoteScript, requireScriptSuccess } from '../hosts/session/scripts.js';
 import { brokenShellRemedy, defineHostDataSource, facts } from '../model/checks/check.js';
 import { dataDisksOf, isLow, RESERVE_FILE, type DataDisk } from '../model/queries/disks.js';
 import { sumOf } from '../util/collections.js';
+import type { HostFacts } from '../model/facts.js';
 
 export interface DiskUsage {
   /** Of the whole file system. */
@@ -11,9 +12,20 @@ export interface DiskUsage {
   readonly kafkaKb: number;
   readonly kafkaFiles: number;
   readonly kbByTopic: ReadonlyMap<string, number>;
+  readonly strayKb: number;
+  /** The topics that the log cleaner has worked on. */
+  readonly compacted: readonly string[];
 }
 
 const SCRIPT_MS = 20_000;
+const STRAY = /^[\w.-]+-\d+\.[0-9a-f]{32}-stray$/;
+
+/** Kafka 4 renames a replica that was deleted or reassigned while its broker was down, and never deletes it. */
+export const strayReplicasOn = ({ dirs }: DataDisk, host: HostFacts): readonly string[] =>
+  dirs.flatMap(({ path }) => {
+    const dir = host.dirs[path];
+    return dir?.kind === 'dir' ? dir.entries.filter((name) => STRAY.test(name)).map((name) => `${path}/${name}`) : [];
+  });
 
 /** By mount point. A disk that could not be measured is left out, because its finding matters more than this detail. */
 export const diskUsageSource = defineHostDataSource<ReadonlyMap<string, DiskUsage>>({
@@ -36,7 +48,9 @@ export const diskUsageSource = defineHostDataSource<ReadonlyMap<string, DiskUsag
       const patterns = dirs.flatMap(({ owner }) => owner.layout.dataDirs.map(({ entryPattern }) => entryPattern));
       return [mount, parseDiskUsage(requireScriptSuccess(session, outcome, 'measure its data').stdout, new RegExp(patterns.join('|')))];
     };
-    const low = dataDisksOf(resolved, new Map([[host, observed.value]])).filter((disk) => isLow(resolved.cluster, disk));
+    const low = dataDisksOf(resolved, new Map([[host, observed.value]])).filter(
+      (disk) => isLow(resolved.cluster, disk) || strayReplicasOn(disk, observed.value).length > 0,
+    );
     const results = await Promise.allSettled(low.map(measure));
     return new Map(results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : [])));
   },
@@ -56,5 +70,14 @@ export function parseDiskUsage(output: string, ownEntry: RegExp): DiskUsage {
     const [, topic] = /^([\w.-]+)-\d+$/.exec(name) ?? [];
     if (topic !== undefined) kbByTopic.set(topic, (kbByTopic.get(topic) ?? 0) + kb);
   }
-  return { usedKb: ((blocks - free) * blockBytes) / 1024, kafkaKb: sumOf(entries, ({ kb }) => kb), kafkaFiles: files, kbByTopic };
+  const strayKb = sumOf(entries, ({ name, kb }) => (STRAY.test(name) ? kb : 0));
+  const compacted = [...new Set(output.match(/(?<=^compacted )[\w.-]+$/gm))];
+  return {
+    usedKb: ((blocks - free) * blockBytes) / 1024,
+    kafkaKb: sumOf(entries, ({ kb }) => kb),
+    kafkaFiles: files,
+    kbByTopic,
+    strayKb,
+    compacted,
+  };
 }

@@ -48,7 +48,9 @@ export function evaluateChecks(
   const reached = evidence.hosts(sshLoginTimeSource);
   const judged = checks.flatMap((check) => {
     const durationMs = Math.max(0, ...check.needs.map((source) => ms[source.id] ?? 0));
-    return judgeOne(check, evidence, resolved).map(({ explains = [], ...finding }): JudgedReport => {
+    return judgeOne(check, evidence, resolved).map(({ explains = [], outlastsHostLoss, causedByHosts, ...rest }): JudgedReport => {
+      const standsAlone = outlastsHostLoss === true && causedByHosts?.some((host) => reached.get(host)?.ok === false) === true;
+      const finding: PartialReport = causedByHosts === undefined || standsAlone ? rest : { ...rest, causedByHosts };
       const report: CheckReport = {
         id: check.id,
         ...attributeToUnreachable(check, downgradeIfServiceStopped(check, finding, stops), reached, sshReported),

@@ -5,10 +5,17 @@ first_segment=00000000000000000000.log
 max_checksummed=65536 # bytes; the shell needs half a second for a CRC of this size
 batch_size=500        # files per command
 
+# is_readable FILE: prints `unknown unreadable FILE` if FILE exists, but cannot be read. One that has just been deleted is no finding.
+is_readable() {
+  [ ! -r "$1" ] || return 0
+  [ ! -e "$1" ] || printf 'unknown unreadable %s\n' "${1#./}"
+  return 1
+}
+
 # report LOSS FILE: prints `LOSS PROBLEM FILE`. LOSS is `file` if it can be rebuilt on this host, or `metadata` if the node's whole copy of
-# the metadata is unusable. A file that is unreadable or has just been deleted is not known to be damaged.
+# the metadata is unusable.
 report() {
-  [ -r "$2" ] || return 0
+  is_readable "$2" || return 0
   if [ -d "$2" ]; then
     problem=corrupt
   elif [ ! -s "$2" ]; then
@@ -29,7 +36,7 @@ in_batches() {
   shift
   for file in "$@"; do
     case $file in *[!A-Za-z0-9._/-]*) continue ;; esac
-    [ -f "$file" ] && [ -r "$file" ] || continue
+    [ -f "$file" ] && is_readable "$file" || continue
     batch="$batch $file" batched=$((batched + 1))
     [ "$batched" -ge "$batch_size" ] || continue
     "$run_batch" $batch
@@ -53,7 +60,7 @@ scan_checkpoints() {
 
 # is_checkpoint FILE: judges from a single read, because a running broker replaces its checkpoints every few seconds.
 is_checkpoint() {
-  text=$(tr '\000' '?' <"$1" && echo .) || return 0
+  text=$(tr '\000' '?' <"$1" && echo .) || { printf 'unknown unreadable %s\n' "${1#./}" && return 0; }
   text=${text%.}
   ! printf %s "$text" | grep -aqvE "$checkpoint_line" &&
     [ "$(printf %s "$text" | head -n 2 | tr '\n' ' ')" = "0 $(($(printf %s "$text" | wc -l) - 2)) " ]
@@ -136,7 +143,7 @@ has_valid_batches() {
 
 # is_snapshot FILE: a KRaft snapshot ends with a control record of type 4. A large one is only searched for a zeroed disk sector.
 is_snapshot() {
-  [ -r "$1" ] && ending=$(tail -c 16 "$1" | od -An -v -tx1) || return 0
+  is_readable "$1" && ending=$(tail -c 16 "$1" | od -An -v -tx1) || return 0
   case $ending in *'08 00 00 00 04'*) ;; *) return 1 ;; esac
   [ "$depth" != in-use ] || return 0
   if [ "$(wc -c <"$1")" -le "$max_checksummed" ]; then
@@ -231,7 +238,7 @@ scan_znodes() {
   for file in version-2/snapshot.*; do
     # The first leader has no snapshot for a long time.
     [ -e "$file" ] || has_transaction_log "$@" || report metadata "$1"
-    [ -r "$file" ] && ending=$(tail -c 5 "$file" | od -An -tx1) || return 0
+    is_readable "$file" && ending=$(tail -c 5 "$file" | od -An -tx1) || return 0
     case $ending in *'00 00 00 01 2f') return 0 ;; esac
   done
   for file in version-2/snapshot.*; do report metadata "$file"; done

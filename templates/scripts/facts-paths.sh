@@ -107,7 +107,7 @@ read_only() {
     # A later mount hides an earlier one at the same mount point.
     [ "${#mount}" -lt "${#point}" ] || point=$mount how=$options
   done </proc/self/mounts
-  case ,$how, in *,ro,*) line read-only "$1 $point" ;; esac
+  case ,$how, in *,ro,* | *,emergency_ro,*) line read-only "$1 $point" ;; esac
 }
 
 # nearest PATH: sets $above to PATH if it exists, otherwise to its nearest existing ancestor.

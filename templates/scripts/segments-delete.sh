@@ -33,6 +33,8 @@ delete_before() {
     note_repair "$1"
     result=changed
   done
+  # For first-segments.sh: this replica may begin later than its peers.
+  { echo "$1 $2" >>"$run.trimmed"; } 2>/dev/null
 }
 
 result=ok

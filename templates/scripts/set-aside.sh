@@ -4,6 +4,7 @@
 #   file      sets aside each FILE that is still damaged and can be rebuilt on this host
 #   metadata  also sets aside the node's whole copy of the metadata, if a FILE makes it unusable
 # The damaged file always goes last, so after an interruption the next run finds it again.
+# requires: placing damage
 mode=$1 base=$2 run=$2/run/$3 record=$4 java=$5 class_path=$6 dir=$7
 shift 7
 kept=$base/damaged/$(date -u +%Y%m%dT%H%M%SZ)$dir
@@ -115,6 +116,20 @@ segment_watermarks() {
   printf '%s\n' 0 $# "$@"
 }
 
+# recovery_points: prints a checkpoint with the start of each replica's second-newest segment. Without one, Kafka would recover every
+# segment, and delete all that follow a bad block.
+recovery_points() {
+  set --
+  for replica in *-*[0-9]; do
+    [ "$replica" != "$metadata" ] || continue
+    previous='' active=''
+    for segment in "$replica"/*.log; do previous=$active active=$segment; done
+    offset_of "${previous:-$active}"
+    [ ! -e "$active" ] || set -- "$@" "${replica%-*} ${replica##*-} $offset"
+  done
+  printf '%s\n' 0 $# "$@"
+}
+
 # Kafka recovers a segment that has no offset index, which rebuilds its other indexes and its leader epochs.
 repair_file() {
   case $1 in
@@ -123,6 +138,7 @@ repair_file() {
     */leader-epoch-checkpoint) discard "${1%/*}"/*.index "$1" ;;
     *index) discard "${1%.*}.index" "$1" ;;
     replication-offset-checkpoint) if [ -e meta.properties ]; then discard "$1"; else rewrite "$1" segment_watermarks; fi ;;
+    recovery-point-offset-checkpoint) rewrite "$1" recovery_points ;;
     # ZooKeeper derives a missing epoch from its last zxid, but exits if the accepted epoch is then below the current one.
     */acceptedEpoch) if [ -e version-2/currentEpoch ]; then rewrite "$1" cat version-2/currentEpoch; else discard "$1"; fi ;;
     *) discard "$1" ;;

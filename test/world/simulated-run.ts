@@ -93,6 +93,7 @@ function dependenciesOf(operator: Operator): ApplyDependencies {
     runtimeOf: (component) => recordRiskChecks(runtimes.find(({ name }) => name === component) ?? runtimeOf(component), operator),
     serviceFailure: () => Promise.resolve(null),
     tryJava: () => Promise.resolve(null),
+    probeWrite: () => Promise.resolve(null),
     clock: operator,
     holder: () => operator.beforeLock().then(() => operator.holder()),
     isDead: (holder, us) => operator.gone(holder, us),

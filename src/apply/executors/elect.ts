@@ -1,5 +1,5 @@
-// Runs a preferred leader election. A partition whose preferred replica is out of sync keeps its current leader.
-import { partitionsNotLedByPreferred } from '../../model/queries/topics.js';
+// Runs a preferred leader election. A partition whose preferred replica is out of sync or incomplete keeps its current leader.
+import { activePartitions, partitionsNotLedByPreferred } from '../../model/queries/topics.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { GatePollResult } from '../../model/live.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
@@ -11,6 +11,10 @@ import {
   type ActionExecutor,
   type ClusterExecutorContext,
 } from './executor.js';
+import { AppError } from '../../errors/app-error.js';
+import { describeIncomplete, type IncompleteReplica } from '../../model/incomplete-replicas.js';
+import type { ClusterMetadata } from '../../model/observed.js';
+import { formatList } from '../../util/text.js';
 
 const ELECT_MS = 60_000;
 /** The next batch is sent after this long even if the previous one is not complete, because a controller failover can drop a request. */
@@ -25,11 +29,15 @@ export const preferredElectionExecutor: ActionExecutor<'elect', ClusterExecutorC
  * another, slowly at first if its JVM has just started. Clients of the whole batch wait until it has finished.
  */
 async function elect({ admin, ...context }: ClusterActionContext): Promise<ExecutorResult> {
-  const { clock } = context;
+  const { clock, allow } = context;
+  const compared: { incomplete: readonly IncompleteReplica[] | null } = { incomplete: allow?.has('data-loss') === true ? [] : null };
   const batches: { sent: number; last: readonly PartitionId[]; lastSentAt: number } = { sent: 0, last: [], lastSentAt: -Infinity };
   const poll = async (): Promise<GatePollResult> => {
     const metadata = await admin.metadata();
-    const misplaced = partitionsNotLedByPreferred(metadata);
+    const candidates = partitionsNotLedByPreferred(metadata);
+    if (candidates.length > 0) compared.incomplete ??= await incompletePreferredReplicas(candidates, metadata, admin);
+    const withheld = new Set(compared.incomplete?.map(partitionName));
+    const misplaced = candidates.filter((partition) => !withheld.has(partitionName(partition)));
     const left = misplaced.length;
     const detail = left === 0 ? 'the new leaders do not accept requests yet' : `${left} partitions are not on their preferred leader`;
     const pending = { done: false, left, detail, giveUp: left > 0 && metadata.reassigning.length > 0 };
@@ -48,7 +56,31 @@ async function elect({ admin, ...context }: ClusterActionContext): Promise<Execu
     todo: ['Check "fams-ops verify --only kafka.preferred". Kafka also rebalances leaders automatically every 300 s.'],
     poll: pendingOnError(poll),
   });
+  if (compared.incomplete !== null && compared.incomplete.length > 0) throw withheldElectionError(compared.incomplete);
   return { result: batches.sent > 0 ? 'changed' : 'ok' };
+}
+
+/** Throws if the replicas cannot be compared, so that nothing is elected unseen. */
+async function incompletePreferredReplicas(
+  candidates: readonly PartitionId[],
+  metadata: ClusterMetadata,
+  { compareReplicas }: KafkaAdmin,
+): Promise<readonly IncompleteReplica[]> {
+  const { incomplete = [], unread = [] } = (await compareReplicas?.(metadata)) ?? {};
+  for (const [host, reason] of unread) throw new Error(`could not compare the replicas on ${host}: ${reason}`);
+  const names = new Set(candidates.map(partitionName));
+  const preferred = new Map(activePartitions(metadata).map((state) => [partitionName(state), state.replicas[0]]));
+  return incomplete.filter((replica) => names.has(partitionName(replica)) && preferred.get(partitionName(replica)) === replica.broker);
+}
+
+function withheldElectionError(incomplete: readonly IncompleteReplica[]): AppError {
+  const hosts = [...new Set(incomplete.map(({ host }) => host))];
+  return new AppError('DATA_REFUSED', `Did not elect a replica that lacks records: ${formatList(incomplete.map(describeIncomplete), 3)}.`, {
+    todo: [
+      `Kafka elects it by itself within 300 s, so run "fams-ops stop kafka --limit ${hosts.join()}" now.`,
+      'Then run "fams-ops verify", which says how to copy the replica again.',
+    ],
+  });
 }
 
 /** The metadata names a new leader before that broker accepts requests for the partition. */

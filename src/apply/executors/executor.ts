@@ -9,6 +9,7 @@ import type { ResolvedCluster } from '../../model/resolved.js';
 import type { HostSession } from '../../model/session.js';
 import type { PeerHost } from '../../hosts/session/peer.js';
 import type { ArchiveDistributor } from '../relay.js';
+import type { RiskName } from '../../model/plan/action.js';
 
 export type ExecutorResult =
   /** `ok`: already in the desired state. */
@@ -48,6 +49,7 @@ export interface ClusterActionContext {
   readonly sink: EventSink;
   readonly signal: AbortSignal;
   readonly clock: Clock;
+  readonly allow?: ReadonlySet<RiskName>;
 }
 
 export type ClusterExecutorContext = ExecutorContext & { readonly cluster: ClusterActionContext };

@@ -9,7 +9,7 @@ export const setAsideExecutor: ActionExecutor<'set-aside'> = {
   run: (actions, context) =>
     runUntilFirstFailure(actions, ({ component, mode, base, dir, identity, names, java, classPath }) =>
       runScriptStep(context, `set aside the damaged files in ${dir}`, {
-        scripts: ['placing', 'damage', 'set-aside'],
+        scripts: ['set-aside'],
         args: [mode, base, component, Buffer.from(identity).toString('base64'), java, classPath, dir, ...names],
         deadlineMs: DEADLINE_MS,
       }),

@@ -3,7 +3,7 @@ import * as Flags from '@oclif/core/flags';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 import type { TopicDeleteResult } from '../../flows/topics/delete.js';
 import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
-import { allowRiskFlag, toRiskNames } from '../../cli/flags.js';
+import { allowFlagShowing, toRiskNames } from '../../cli/flags.js';
 
 export default class TopicsDelete extends BaseCommand<typeof TopicsDelete, TopicDeleteResult> {
   static override summary = 'Delete a topic and all its records';
@@ -16,7 +16,7 @@ export default class TopicsDelete extends BaseCommand<typeof TopicsDelete, Topic
   static override args = { topic: Args.string({ required: true, description: 'Topic name, as listed by "fams-ops topics".' }) };
   static override flags = {
     confirm: Flags.string({ helpValue: 'NAME', summary: 'Confirm with the topic name instead of being prompted for it.' }),
-    allow: allowRiskFlag,
+    allow: allowFlagShowing('downtime', 'min-isr', 'quorum', 'data-loss', 'older-release'),
   };
 
   protected override async act({ flags, args }: CommandInput<typeof TopicsDelete>, flow: FlowOptions): Promise<Outcome<TopicDeleteResult>> {

@@ -36,6 +36,7 @@ import { hostAndComponentFilter, requireHostsInInventory } from '../../run/scope
 import { formatList } from '../../util/text.js';
 import { verifyDeployedTier, type DeployResult } from '../provision/result.js';
 import { decideReplicaRepair } from './replica-decision.js';
+import type { ReplicaComparison } from '../../model/incomplete-replicas.js';
 
 export interface ReplaceReplicaOptions extends ClusterChangeOptions {
   readonly planOnly: boolean;
@@ -100,7 +101,8 @@ function replicaDecider(id: PartitionId, { host, planOnly }: ReplaceReplicaOptio
     const [sizeKb = 0, freeKb = 0] = (await runReplicaScript(live.session(host), 'inspect', service.base, replica)).split('\n').map(Number);
 
     const key = [owner.topicId, ...partition.replicas].join();
-    const scan = (): Promise<readonly ScannedReplica[]> => scanReplicas({ admin, resolved }, partition);
+    const scan = async (): Promise<readonly ScannedReplica[]> =>
+      withLostFiles(await scanReplicas({ admin, resolved }, partition), name, await admin.compareReplicas?.(await admin.metadata()));
     const replicas =
       scans.get(key) ?? (await withProgressMessage(run.options.sink, `Checking every batch of all replicas of ${name}`, scan));
     if (live.signal.aborted) throw interruptedRunError(`while checking the replicas of ${name}`);
@@ -129,6 +131,15 @@ function replicaDecider(id: PartitionId, { host, planOnly }: ReplaceReplicaOptio
     const restart = planRestart(resolved, facts, hostAndComponentFilter([host], [KAFKA_COMPONENT]), []);
     return { ...decision, blockers: checkDirsBeforeStart(resolved, facts, restart) };
   };
+}
+
+/** A scan cannot see that segments are gone: the broker either has them open still, or begins after them. */
+function withLostFiles(replicas: readonly ScannedReplica[], name: string, comparison?: ReplicaComparison): readonly ScannedReplica[] {
+  return replicas.map((replica) => {
+    const lost = comparison?.incomplete.filter((one) => one.broker === replica.broker && replicaName(one) === name) ?? [];
+    const failure = replica.failure ?? comparison?.unread.get(replica.host) ?? null;
+    return { ...replica, failure, unreadable: [...lost.map(({ from, to }) => ({ from, to: to ?? from + 1 })), ...replica.unreadable] };
+  });
 }
 
 function requireReplica(

@@ -142,7 +142,9 @@ async function describeImpact(
       ? []
       : deletion.needsAllReplicas
         ? [`The deletion cannot finish without ${formatBrokerIds(offline)}: Kafka needs every replica online to delete a topic.`]
-        : [`The replicas on ${formatBrokerIds(offline)} stay on disk until the next start.`]),
+        : [
+            `The replicas on ${formatBrokerIds(offline)} stay on disk: Kafka renames them to *-stray, and "fams-ops verify" then says how to delete them.`,
+          ]),
     recordCountText(topic.name, first, end),
     ...(readers === null ? [] : [consumersText(readers)]),
     producerActivityText(end, later),

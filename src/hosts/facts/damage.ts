@@ -1,4 +1,4 @@
-import type { DamagedFile } from '../../model/damage.js';
+import type { DamagedFile, DataDirScan } from '../../model/damage.js';
 import type { HostFacts, HostFactsRequest } from '../../model/facts.js';
 import type { ParsedScriptOutput } from './records.js';
 
@@ -12,8 +12,12 @@ export function parseDataDirScans(records: ParsedScriptOutput, { scanned }: Host
   if (scanned === undefined) return {};
   const reports = records.blocks('damage');
   const loaded = records.numbered('loaded');
-  const damagedIn = (i: number): readonly DamagedFile[] => (reports.get(i)?.toString('utf8') ?? '').split('\n').flatMap(parseReport);
-  return { scans: Object.fromEntries(scanned.map(({ dir }, i) => [dir, { isLoaded: loaded.has(i), damaged: damagedIn(i) }])) };
+  const scanOf = (i: number): DataDirScan => {
+    const text = reports.get(i)?.toString('utf8') ?? '';
+    const unreadable = [...new Set(text.match(/(?<=^unknown unreadable )[\w./-]+$/gm))];
+    return { isLoaded: loaded.has(i), damaged: text.split('\n').flatMap(parseReport), ...(unreadable.length > 0 && { unreadable }) };
+  };
+  return { scans: Object.fromEntries(scanned.map(({ dir }, i) => [dir, scanOf(i)])) };
 }
 
 /** A name with other characters is not one that Kafka or ZooKeeper has written. */

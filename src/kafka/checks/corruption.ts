@@ -22,7 +22,14 @@ import { groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/text.js';
 import type { BrokerDamageLog } from '../live/corruption/broker-log.js';
 import { findPartition } from '../live/corruption/replicas.js';
-import { corruptionSource, damageLogSource, type CorruptionEvidence, type PartitionDamage } from '../live/corruption/sources.js';
+import {
+  canReadReplicas,
+  corruptionSource,
+  damageLogSource,
+  replicaComparisonSource,
+  type CorruptionEvidence,
+  type PartitionDamage,
+} from '../live/corruption/sources.js';
 import { metadata } from '../live/sources.js';
 import {
   copyAgainRemedy,
@@ -32,28 +39,47 @@ import {
   replaceReplicaCommand,
   skipRemedies,
 } from './corruption-remedies.js';
+import { incompleteReplicaRemedy } from '../../model/checks/incomplete-replica-remedy.js';
+import { describeIncomplete, type ReplicaComparison } from '../../model/incomplete-replicas.js';
+import { registeredBrokerIds } from '../../model/queries/topics.js';
 
 export const kafkaCorruption = check({
   id: 'kafka.corruption',
   title: 'No replica is known to be corrupt',
-  needs: { metadata, logs: damageLogSource, corruption: corruptionSource },
+  needs: { metadata, logs: damageLogSource, corruption: corruptionSource, comparison: replicaComparisonSource },
   of: 'kafka',
   needsExtraReads: true,
   explain:
     'A replica with a bad block stays in the ISR, and consumers stop at it. Reads the replicas wherever a broker has logged a failed ' +
     'fetch or a consumer group has stalled, and checks the CRCs. Damage that nobody has tried to read is not found. A corrupt replica ' +
     'is critical until it is replaced or its segment is deleted. Only warns if no replica is intact and all groups are past the ' +
-    'damage, or if a repair is unfinished.',
-  judge: ({ metadata, logs, corruption }, _resolved, placed) => {
+    'damage, or if a repair is unfinished. Also critical for a replica from which somebody has deleted segments: as the leader, it ' +
+    'would hide their records, and on Kafka 4 make its followers delete them.',
+  judge: ({ metadata, logs, corruption, comparison }, resolved, placed) => {
     const findings = [
+      ...incompleteReplicas(comparison, canReadReplicas(resolved), metadata),
       ...corruption.partitions.map((damage) => judgePartition(damage, corruption.groups ?? [])),
       ...unloadablePartitions(corruption),
       ...placed.flatMap((broker) => unfinishedRepairs(broker, logs.get(broker.instance.host.name)?.kept ?? [], metadata)),
+      ...(corruption.groups === null ? [unknown(CLUSTER_FINDING_TARGET, UNREAD_GROUPS, 'See the kafka.lag check.')] : []),
     ];
     if (findings.length === 0) return [ok(CLUSTER_FINDING_TARGET, 0, 'no corrupt replica has been encountered')];
     return [...groupBy(findings, ({ target }) => target).values()].map(([first]) => first);
   },
 });
+
+const UNREAD_GROUPS = 'could not read the consumer groups, so the offsets at which they have stalled were not checked';
+
+function incompleteReplicas({ incomplete, unread }: ReplicaComparison, canReplace: boolean, current: ClusterMetadata): readonly Finding[] {
+  const registered = registeredBrokerIds(current);
+  return [
+    ...[...groupBy(incomplete, ({ host }) => host).values()].flatMap((own) => {
+      const fix = incompleteReplicaRemedy(own, canReplace && registered.has(own[0].broker));
+      return own.map((replica) => crit(partitionName(replica), 1, describeIncomplete(replica), fix));
+    }),
+    ...[...unread].map(([host, reason]) => unknown(host, `could not compare its replicas: ${reason}`, 'Try again in a minute.')),
+  ];
+}
 
 function judgePartition(damage: PartitionDamage, groups: NonNullable<CorruptionEvidence['groups']>): Finding {
   const { partition, replicas } = damage;

@@ -1,6 +1,6 @@
 // kafka.isr: no partition is under-replicated or below min.insync.replicas.
 import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, warn, check } from '../../model/checks/check.js';
-import { remedy, ops, conditional } from '../../model/checks/remedy.js';
+import { changes, remedy, ops, conditional } from '../../model/checks/remedy.js';
 import { pluralize, formatList } from '../../util/text.js';
 import type { Finding } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';
@@ -56,8 +56,8 @@ function judgePartition(
       : partition.offline !== undefined
         ? OFFLINE_LOG_DIR_HINT
         : running.length > 0
-          ? remedy`The broker is running and should catch up. If it does not, for example after a full disk, run ${conditional(ops.restart('kafka', ...running))}.`
-          : remedy`Start broker ${formatList(missing.map(String))} with ${ops.start('kafka')} and check ${ops.logs('kafka')}. Its replicas catch up automatically.`;
+          ? remedy`The broker is running and should catch up. If it does not, look for a blocked port or dropped large packets (MTU) between the brokers first: see the host.peers check. After a full disk, run ${conditional(ops.restart('kafka', ...running))}.`
+          : remedy`Start broker ${formatList(missing.map(String))} with ${ops.start('kafka')} and check ${ops.logs('kafka')}. Its replicas catch up automatically. If its host is lost, run ${conditional(changes('fams-ops replace HOST'))} instead.`;
   const effect = `writes with acks=-1 are rejected${strictMinIsr === true ? ', and consumers get no new records' : ''}`;
   if (isr.length < required) return [crit(target, isr.length, `${summary}, min.insync.replicas is ${required}: ${effect}`, fix)];
   if (missing.length === 0) return [];

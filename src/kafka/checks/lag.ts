@@ -55,6 +55,8 @@ export const kafkaLag = check({
   },
 });
 
+const HOT_PARTITION_SHARE = 0.8;
+
 const mayHaveOffset = ({ committed, reason }: GroupPartitionOffsets): boolean => committed !== null || reason !== '';
 
 const formatPartitions = (partitions: readonly GroupPartitionOffsets[]): string =>
@@ -118,7 +120,7 @@ function judgeTopic(
   if (truncated.length > 0) {
     const knownLag = partitions.every((partition) => lagOf(partition) !== null) ? total : null;
     const message = `records were deleted before the group read them in ${pluralize(truncated.length, 'partition')} (${formatPartitions(truncated)})`;
-    const fix = `Increase retention.ms or retention.bytes for ${topic} in the inventory, and let the consumers catch up.`;
+    const fix = retentionAdvice(topic);
     if (active === true) return crit(target, knownLag, message, hasMembers(group) ? fix : remedy`${fix} ${deleteHint}`);
     return warn(target, knownLag, `${message}; the group has no active consumers`, remedy`Start the consumers of ${name}. ${deleteHint}`);
   }
@@ -156,6 +158,22 @@ function judgeTopic(
   const message = `consumer lag is ${pluralize(total, 'record')}`;
   if (total <= limit && stall?.status === 'unknown') return unknown(target, stall.message, stallRemedy(group, stall.cause));
   if (total <= limit) return ok(target, total, stall === null ? message : `${message}; ${stall.message}`);
-  const fix = `Run this check again in a minute. If the lag is not falling, add consumers to ${name} (up to ${partitions.length} in total).`;
-  return warn(target, total, message, fix);
+  const advice = catchUpAdvice(name, partitions, total);
+  return warn(target, total, message, `Run this check again in a minute. If the lag is not falling, ${advice}.`);
+}
+
+const retentionAdvice = (topic: string): string =>
+  `Increase retention.ms or retention.bytes for ${topic} in the inventory, and let the consumers catch up. If records vanish long before ` +
+  'the retention, their producer sets old timestamps, such as seconds for milliseconds: fix it, or set message.timestamp.type to ' +
+  'LogAppendTime (Kafka 4).';
+
+/** More consumers help only if one of them has several lagging partitions. */
+function catchUpAdvice(group: string, partitions: readonly GroupPartitionOffsets[], total: number): string {
+  const hot = partitions.find((partition) => (lagOf(partition) ?? 0) > HOT_PARTITION_SHARE * total);
+  if (hot !== undefined)
+    return `make the consumer of partition ${hot.partition} faster, or spread the keys over more partitions. It has most of the lag, so more consumers do not help`;
+  const owners = new Set(partitions.map(({ owner }) => owner));
+  return owners.size === partitions.length && !owners.has(null)
+    ? 'make the consumers faster, or add partitions and then consumers. Each has only one partition'
+    : `add consumers to ${group} (up to ${partitions.length} in total)`;
 }

@@ -76,7 +76,6 @@ export const kafka4: KafkaGeneration = {
     'kafka.certificates',
     'kafka.client-certificates',
     'kafka.client-listener',
-    'kafka.corruption',
     'kafka.dynamic-config',
     'kafka.features',
     'kafka.listener-certificate',

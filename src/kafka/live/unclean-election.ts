@@ -39,14 +39,15 @@ export const createUncleanLeaderChooser =
     const ends = new Map(await Promise.all(followers.map(readFollower)));
     return leaderless.flatMap(({ topic, partition, followers: candidates }): readonly UncleanElection[] => {
       const name = partitionName({ topic, partition });
-      const [best] = candidates
-        .map((leader) => {
-          const end = ends.get(leader)?.get(name);
-          if (end === undefined) throw logEndUnavailableError(`broker ${leader}`, `it did not report the log end offset of ${name}`);
-          return { leader, ...end };
+      const ranked = candidates
+        .map((broker) => {
+          const end = ends.get(broker)?.get(name);
+          if (end === undefined) throw logEndUnavailableError(`broker ${broker}`, `it did not report the log end offset of ${name}`);
+          return { broker, ...end };
         })
         .toSorted((a, b) => b.epoch - a.epoch || b.end - a.end);
-      return best === undefined ? [] : [{ topic, partition, lost, leader: best.leader, end: best.end }];
+      const [best] = ranked;
+      return best === undefined ? [] : [{ topic, partition, lost, leader: best.broker, end: best.end, candidates: ranked }];
     });
   };
 

@@ -25,6 +25,8 @@ export interface UncleanElection extends PartitionId {
   readonly leader: number;
   /** The new leader's log end offset. Records from this offset on are lost. */
   readonly end: number;
+  /** The replicas that were compared, best first. `epoch` is the leader epoch of the last record, or -1. */
+  readonly candidates: readonly { readonly broker: number; readonly end: number; readonly epoch: number }[];
 }
 
 export const partitionName = ({ topic, partition }: PartitionId): string => `${topic}/${partition}`;

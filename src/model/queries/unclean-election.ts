@@ -27,6 +27,25 @@ export function leaderlessPartitions(lost: readonly number[], metadata: ClusterM
     });
 }
 
+/** The partitions without a leader, by whether a running broker has a replica. `down` has all of their brokers that are not registered. */
+export function electablePartitions(
+  metadata: ClusterMetadata,
+): Readonly<Record<'electable' | 'unelectable', readonly LeaderlessPartition[]>> {
+  const registered = registeredBrokerIds(metadata);
+  const offline = activePartitions(metadata)
+    .filter(({ leader, isr }) => !registered.has(leader) && !isr.some((id) => registered.has(id)))
+    .map(({ topic, partition, replicas, offline: inOfflineDir = [] }) => ({
+      topic,
+      partition,
+      followers: replicas.filter((id) => registered.has(id) && !inOfflineDir.includes(id)),
+      down: replicas.filter((id) => !registered.has(id)),
+    }));
+  return {
+    electable: offline.filter(({ followers }) => followers.length > 0),
+    unelectable: offline.filter(({ followers }) => followers.length === 0),
+  };
+}
+
 /** Predicts the metadata after the elections. Partitions without a surviving replica start empty, so their ISR is empty. */
 export function metadataAfterElections(
   metadata: ClusterMetadata,

@@ -35,6 +35,8 @@ export interface RuleChange {
   readonly partitions: readonly PartitionId[];
   readonly before: DropRules;
   readonly after: DropRules;
+  /** With tiered storage, retention.bytes also limits the remote segments, which the hosts' disks do not show. */
+  readonly isTiered?: boolean;
 }
 
 export interface PartitionLoss {
@@ -135,6 +137,7 @@ function firstKeptOffset(
   const { before, after } = change;
   const offsets = after.ms < before.ms ? expired.get(cutoffOf(change, now)) : undefined;
   const byTime = offsets === undefined ? first : required(offsets, name);
+  if (after.bytes < before.bytes && change.isTiered === true) throw new Error('the size of its tiered storage is unknown');
   const size = after.bytes < before.bytes ? required(bytes, name) : 0;
   const bySize = size > after.bytes ? first + Math.ceil(((end - first) * (size - after.bytes)) / size) : first;
   return Math.min(end, Math.max(first, byTime, bySize));

@@ -58,6 +58,7 @@ export async function recordLosses(all: readonly SettingsChange[], logs: LogInsp
       partitions: Array.from({ length: partitions }, (_, partition) => ({ topic, partition })),
       before: dropRulesOf(before),
       after: dropRulesOf(after),
+      isTiered: before['remote.storage.enable'] === 'true',
     })),
     logs,
   );

@@ -1,7 +1,8 @@
 // Chooses the segments to delete from a full disk. A cut takes only the oldest segments of a replica, so the log stays contiguous.
 import type { Cluster } from '../../model/cluster.js';
 import { roomBesideReserveKb, wantedReserveKb, warningLevelOf, type DataDisk } from '../../model/queries/disks.js';
-import { replicaDirName, type ReplicaFiles, type Segment } from '../../model/segments.js';
+import { replicaName } from '../../model/corruption.js';
+import type { ReplicaFiles, Segment } from '../../model/segments.js';
 import { groupBy, sumOf } from '../../util/collections.js';
 import type { DropRules } from '../consequences/drop-rules.js';
 
@@ -76,4 +77,4 @@ export const deletedOffsetsOf = (cuts: readonly Cut[]): readonly DeletedOffsets[
     .toSorted((a, b) => a.partition - b.partition);
 
 export const describeOffsets = (topic: string, { partition, first, last }: DeletedOffsets): string =>
-  `offsets ${first} to ${last} of ${replicaDirName({ topic, partition })}`;
+  `offsets ${first} to ${last} of ${replicaName({ topic, partition })}`;

@@ -8,7 +8,7 @@ import { flatMapWithFacts, KAFKA_COMPONENT, quorumMembersOf, runningBrokerId } f
 import { predictPartitionOutage } from '../../model/queries/partition-losses.js';
 import { activeTopics, minIsr } from '../../model/queries/topics.js';
 import type { ObservedCluster, PlacedInstance } from '../../model/resolved.js';
-import { replicaDirName } from '../../model/segments.js';
+import { replicaName } from '../../model/corruption.js';
 import { isServiceActive, startAction, stopAction } from '../../service-files/actions.js';
 import { groupBy, sumOf } from '../../util/collections.js';
 import { formatList, pluralize } from '../../util/text.js';
@@ -18,6 +18,7 @@ import { bytesFreedBy, type Cut } from './cuts.js';
 import { isRunning, partitionsOnFull, type AffectedBroker, type DiskIncident, type LowDisk } from './incident.js';
 import { planFirstQuorum } from './quorum-epochs.js';
 import { releaseReserve } from './reserve.js';
+import { withServiceStopped } from '../../model/queries/service-stopped.js';
 
 export interface DiskRepair {
   /** Stops the brokers that are down, and frees their disks. The caller starts them. */
@@ -105,7 +106,7 @@ const deletions = (
       )} of ${topic} (${formatDecimalBytes(bytesFreedBy(own))}) in ${path}`,
       risks,
       dir: { path, record },
-      replicas: own.map(({ replica, count }) => ({ name: replicaDirName(replica), keepFrom: replica.segments[count]?.base ?? null })),
+      replicas: own.map(({ replica, count }) => ({ name: replicaName(replica), keepFrom: replica.segments[count]?.base ?? null })),
     }));
   });
 
@@ -152,14 +153,4 @@ function stopRisksOf({ placed, disks }: AffectedBroker, { metadata }: ObservedCl
     lasting: true,
     remedy: 'The broker uses its full disk again only after a restart.',
   }));
-}
-
-function withServiceStopped(facts: FactsByHost, { instance: { host, component } }: PlacedInstance): FactsByHost {
-  const own = facts.get(host.name);
-  const service = own?.services[component];
-  if (own === undefined || service === undefined) return facts;
-  return new Map(facts).set(host.name, {
-    ...own,
-    services: { ...own.services, [component]: { ...service, state: 'stopped', fingerprint: null } },
-  });
 }

@@ -7,7 +7,7 @@ import type { Consequence } from '../../model/plan/consequence.js';
 import { fullBelowKb, isFull } from '../../model/queries/disks.js';
 import { KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import { isDynamicConfig, type BrokerConfigs } from '../../model/queries/topic-settings.js';
-import { replicaDirName } from '../../model/segments.js';
+import { replicaName } from '../../model/corruption.js';
 import { groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/text.js';
 import { brokerDefaultsOf } from '../consequences/broker-defaults.js';
@@ -149,7 +149,14 @@ function hurry(
         key: `retention of ${name}`,
         text: `${name}: Kafka deletes all records that are past the inventory's retention`,
       },
-      ...(isOutage ? [{ kind: 'affects-clients', text: `${name}: writes are rejected until Kafka has freed the space` } as const] : []),
+      ...(isOutage
+        ? [
+            {
+              kind: 'affects-clients',
+              text: `${name}: writes are rejected for up to six minutes, until Kafka has freed the space. On Kafka 4, producers do not retry them and drop the records, so pause the producers first`,
+            } as const,
+          ]
+        : []),
     ],
   };
   const end: Action = {
@@ -165,5 +172,5 @@ const expiryWaits = (cuts: readonly Cut[]): readonly Action[] =>
   [...groupBy(cuts, ({ replica }) => replica.host)].map(([host, own]) => ({
     ...actionHead(host, KAFKA_COMPONENT, 'segments-expire'),
     summary: `wait for the retention check to delete segments of ${formatList([...new Set(own.map(({ replica }) => replica.topic))], 3)}`,
-    paths: own.map(({ replica, count }) => `${replica.logDir}/${replicaDirName(replica)}/${replica.segments[count - 1]?.base ?? ''}.log`),
+    paths: own.map(({ replica, count }) => `${replica.logDir}/${replicaName(replica)}/${replica.segments[count - 1]?.base ?? ''}.log`),
   }));

@@ -49,8 +49,10 @@ export async function findConsequences(stages: readonly Stage[], observed: Clust
 
   const live = { ...run.connections.live, signal: run.options.signal };
   const admin = run.dependencies.createAdmin(resolved, live, undefined, metadata.value);
-  // Without the brokers' answers, the files still give the defaults, apart from dynamic ones.
-  const running = await readBrokerConfigs(admin, resolved, facts).catch(() => undefined);
+  // Without the brokers' answers, the files give only the static defaults. A topic that loses its own value may get a dynamic one.
+  const inheritsRetention = altered.some(({ change }) => DROP_KEYS.some((key) => change.unset.includes(key)));
+  const reading = readBrokerConfigs(admin, resolved, facts);
+  const running = await (inheritsRetention ? reading : reading.catch(() => undefined));
   const defaults = brokerDefaultsOf(observed, brokerConfigs, running);
   const transitions = topicTransitions(topics, alterations, defaults);
   const final = transitions.filter(({ isFinal }) => isFinal);

@@ -28,6 +28,7 @@ import type { Consequence, PlanWarning } from '../../model/plan/consequence.js';
 import { findConsequences } from './consequences.js';
 import { overtakenBy, stalenessOf, withInventoryRecorded } from './inventory-record.js';
 import type { DeploymentTier } from '../../model/component.js';
+import { guardBrokers } from './broker-guard.js';
 
 /** The work that a command plans from an observation. */
 export interface ReconcileDecision<S extends Stage = Stage> {
@@ -188,7 +189,8 @@ async function decide<R extends object>(
     live,
     runtimeOf: run.dependencies.runtimeOf,
   });
-  const withAppRisks = await addSparkAppRisks(assessed, observation, live);
+  const guarded = await guardBrokers(assessed, observation, { ...run.dependencies, live });
+  const withAppRisks = await addSparkAppRisks(guarded, observation, live);
   const java = await guardAgainstBrokenJava(withAppRisks, decision.stopsAreTemporary === true, observation, { ...run.dependencies, live });
   return {
     ...decision,

@@ -17,7 +17,7 @@ import {
   facts,
 } from '../../model/checks/check.js';
 import { quoteShellArg } from '../../errors/shell-quote.js';
-import { formatList } from '../../util/text.js';
+import { formatList, pluralize } from '../../util/text.js';
 import type { Finding, Remedy } from '../../model/check.js';
 import type { Cluster } from '../../model/cluster.js';
 import type { HostFacts } from '../../model/facts.js';
@@ -25,22 +25,26 @@ import { dataDisksOf, DISK_LIMITS, diskLimitsOf, fullBelowKb, isFull, isLow, typ
 import { isCompacted } from '../../model/queries/topics.js';
 import { isInternalName } from '../../plan/disks/protected-topics.js';
 import { groupBy, sumOf } from '../../util/collections.js';
-import { diskUsageSource, type DiskUsage } from '../disk-usage.js';
+import { diskUsageSource, strayReplicasOn, type DiskUsage } from '../disk-usage.js';
 import { rebalanceMakesRoom, retiringDiskRemedy, retiringDisksOf, withRebalanceRemedy } from './disk-balance.js';
 import { applicationDisks } from './application-disks.js';
+import { writeProbeSource } from '../write-probes.js';
+
+const MAX_STRAY_PATHS = 20;
 
 export const hostDisk = check({
   id: 'host.disk',
   title: 'Data directories have free space',
   phase: 'any',
-  needs: { facts, usage: diskUsageSource },
+  needs: { facts, usage: diskUsageSource, probes: writeProbeSource },
   limits: DISK_LIMITS,
   explain:
     'Checks the free space and free inodes of each file system that contains data. A broker halts as soon as a write fails, so the ' +
     'check is critical before the disk is completely full. It warns below warnPercent or warnMegabytes (in MiB) of free space and is critical ' +
     'below critPercent. It is also critical if a file system that fams-ops or its services write to is mounted read-only, which Linux ' +
-    'does after disk errors. The disk reserve counts as free only for the warning. A finding says how much of the space Kafka takes.',
-  judge: ({ facts, usage }, resolved, placed) => {
+    'does after disk errors, or if a test write of one byte to a data disk fails or hangs. The disk reserve counts as free only for ' +
+    'the warning. A finding says how much of the space Kafka takes.',
+  judge: ({ facts, usage, probes }, resolved, placed) => {
     const { cluster } = resolved;
     const disks = groupBy(dataDisksOf({ placed }, facts), ({ host }) => host.name);
     const retiring = groupBy(retiringDisksOf(placed, facts, resolved), ({ host }) => host.name);
@@ -53,14 +57,21 @@ export const hostDisk = check({
         ...new Set(layouts.flatMap((layout) => layout[key].map(({ path }) => path))),
       ];
       const readOnly = readOnlyMounts(host, [...paths('dataDirs'), ...paths('dirs')]);
+      const servicesOn = (mount: string): readonly string[] =>
+        (disks.get(name) ?? []).filter((disk) => disk.mount === mount).flatMap(servicesOf);
       return [
-        ...readOnly.map(([mount, mountPaths]) => judgeReadOnly(name, mount, mountPaths)),
+        ...readOnly.map(([mount, mountPaths]) => asRootCause(servicesOn(mount), judgeReadOnly(name, mount, mountPaths))),
+        ...[...(probes.get(name) ?? [])].map(([mount, problem]) => asRootCause(servicesOn(mount), judgeFailedWrite(name, mount, problem))),
         ...unreadableDisks(host, paths('dataDirs')),
         ...(disks.get(name) ?? []).map((disk, _, all) => {
           const used = usage.get(name)?.get(disk.mount);
           const finding = judgeDisk(cluster, disk, used, ranking);
           const isUneven = finding.status !== 'ok' && rebalanceMakesRoom(disk, all, used, resolved);
-          return isUneven ? { ...finding, ...withRebalanceRemedy(disk, finding) } : finding;
+          return withStrayReplicas(
+            isUneven ? { ...finding, ...withRebalanceRemedy(disk, finding) } : finding,
+            strayReplicasOn(disk, host),
+            used,
+          );
         }),
         ...applicationDisks(cluster, host, placed, disks.get(name) ?? []),
         ...(retiring.get(name) ?? []).map((disk) => {
@@ -71,6 +82,18 @@ export const hostDisk = check({
     });
   },
 });
+
+/** They are never deleted unasked: after a lost quorum, they can be the only copy. */
+function withStrayReplicas(finding: Finding, paths: readonly string[], usage: DiskUsage | undefined): Finding {
+  if (paths.length === 0) return finding;
+  const size = usage === undefined ? '' : ` (${formatSize(usage.strayKb)})`;
+  const remove = conditional(on(finding.target, destroys('rm -r', ...paths.slice(0, MAX_STRAY_PATHS))));
+  return {
+    ...finding,
+    message: `${finding.message}; no retention applies to ${pluralize(paths.length, 'stray replica')}${size} of deleted or reassigned partitions`,
+    ...remedy`${finding}${finding.fix === '' ? '' : ' '}If you need none of the stray replicas' records, run ${remove}.`,
+  };
+}
 
 /** Returns each read-only mount point with the paths on it. */
 function readOnlyMounts(host: HostFacts, paths: readonly string[]): readonly (readonly [string, readonly string[]])[] {
@@ -88,6 +111,18 @@ const judgeReadOnly = (host: string, mount: string, paths: readonly string[]): F
     0,
     `${mount} is mounted read-only: cannot write to ${formatList(paths, 3)}`,
     remedy`Check ${forHost(host, reads('dmesg | tail'))} and ${on(host, reads('grep', ` ${mount} `, '/proc/mounts'))}. Linux remounts a file system read-only after disk errors. After fixing the disk, run ${conditional(forHost(host, changes('mount -o remount,rw', mount)))} as root.`,
+  );
+
+const servicesOf = ({ host, dirs }: DataDisk): readonly string[] => [
+  ...new Set(dirs.map(({ owner }) => `${host.name}/${owner.instance.component}`)),
+];
+
+const judgeFailedWrite = (host: string, mount: string, problem: string): Finding =>
+  crit(
+    host,
+    0,
+    `${mount} takes no writes: ${problem}`,
+    remedy`Check ${forHost(host, reads('dmesg | tail'))} on ${host}; a restart of the services does not help. If a snapshot has left the file system frozen, run ${conditional(forHost(host, changes('fsfreeze --unfreeze', mount)))} as root. Otherwise repair or replace the disk.`,
   );
 
 const unreadableDisks = ({ host, dirs }: HostFacts, paths: readonly string[]): readonly Finding[] =>
@@ -118,8 +153,11 @@ function judgeDisk(cluster: Cluster, disk: DataDisk, usage: DiskUsage | undefine
   const free = inodes < space ? `${disk.freeInodes} inodes` : formatSize(disk.freeKb);
   const reserve = disk.reserveKb > 0 ? ` and a reserve of ${formatSize(disk.reserveKb)}` : '';
   const state = `${disk.mount} (${disk.dirs[0].path}) ${isFull(disk) ? 'is full: it ' : ''}has ${free} free (${value}%)${reserve}`;
-  const isCritical = isFull(disk) || freePercent < diskLimitsOf(cluster).critPercent;
-  if (!isCritical && !isLow(cluster, disk)) return ok(host, value, state);
+  const { warnPercent, critPercent } = diskLimitsOf(cluster);
+  const isCritical = isFull(disk) || freePercent < critPercent;
+  // The reserve delays the warning, but only so far that it still comes well before the critical finding.
+  const isNearlyCritical = freePercent < (warnPercent + critPercent) / 2;
+  if (!isCritical && !isNearlyCritical && !isLow(cluster, disk)) return ok(host, value, state);
   // A topic whose loss would free next to nothing is not offered.
   const topics = ranking.filter((topic) => (usage?.kbByTopic.get(topic) ?? 0) > fullBelowKb(disk));
   const share = usage && (inodes < space ? shareOfInodes(disk, usage) : shareOfSpace(disk, usage, topics[0]));
@@ -127,6 +165,7 @@ function judgeDisk(cluster: Cluster, disk: DataDisk, usage: DiskUsage | undefine
     cluster,
     disk,
     topics.find((topic) => !isInternalName(topic)),
+    usage?.compacted ?? [],
   );
   const du = `du ${inodes < space ? '-x --inodes' : '-xam'} ${quoteShellArg(disk.mount)} 2>/dev/null | sort -n | tail -n 20`;
   const ofOthers = remedy`Find the other files with ${reads('fams-ops exec -- sh -c', du)} and delete them, or enlarge the disk.`;
@@ -134,7 +173,7 @@ function judgeDisk(cluster: Cluster, disk: DataDisk, usage: DiskUsage | undefine
   const ofBoth = inodes < space ? ofOthers : remedy`${ofOthers} ${ofKafka}`;
   const fix = share?.isForeign === true ? ofBoth : ofKafka;
   const finding = (isCritical ? crit : warn)(host, value, share === undefined ? state : `${state}; ${share.text}`, fix);
-  return asRootCause(isFull(disk) ? [...new Set(disk.dirs.map(({ owner }) => `${host}/${owner.instance.component}`))] : [], finding);
+  return asRootCause(isFull(disk) ? servicesOf(disk) : [], finding);
 }
 
 interface Share {
@@ -160,14 +199,16 @@ function shareOfInodes({ inodes, freeInodes }: DataDisk, { kafkaFiles }: DiskUsa
   return { isForeign: others > kafkaFiles, text: `Kafka takes ${kafkaFiles} inodes, files other than Kafka's data take ${others}` };
 }
 
-function topicRemedy({ topics }: Cluster, disk: DataDisk, topic: string | undefined): Remedy {
+function topicRemedy({ topics }: Cluster, disk: DataDisk, topic: string | undefined, compacted: readonly string[]): Remedy {
   const list = remedy`${reads('fams-ops topics --sort size')} lists the topics by size.`;
   const provision = isFull(disk) ? ops.provision : conditional(ops.provision);
   if (topic === undefined) return remedy`${list} Free some space or enlarge the disk, then run ${provision}.`;
   const remove = conditional(destroys('fams-ops topics delete', topic));
-  if (topics.some(({ name, config }) => name === topic && isCompacted(config)))
+  const declared = topics.find(({ name }) => name === topic);
+  if (declared === undefined ? compacted.includes(topic) : isCompacted(declared.config))
     return remedy`${list} ${topic} is compacted, so lower the retention of another topic or enlarge the disk, then run ${provision}. Or delete it with ${remove}.`;
-  const retention = remedy`${list} Set a lower retention.ms for ${topic} in the inventory, then run ${provision}.`;
+  const ofStandby = declared === undefined ? " For a standby's copy, set it in the primary's inventory and provision both." : '';
+  const retention = remedy`${list} Set a lower retention.ms for ${topic} in the inventory, then run ${provision}.${ofStandby}`;
   const trim = conditional(destroys('fams-ops topics trim', topic, '--allow', 'data-loss'));
   return isFull(disk) ? remedy`${retention} Or delete its oldest records with ${trim}, or all of it with ${remove}.` : retention;
 }

@@ -1,4 +1,4 @@
-import type { Remedy } from '../../model/check.js';
+import type { Finding, Remedy } from '../../model/check.js';
 import {
   asRootCause,
   check,
@@ -7,15 +7,19 @@ import {
   crit,
   facts,
   ok,
+  on,
   ops,
+  reads,
   remedy,
   restarts,
+  unknown,
 } from '../../model/checks/check.js';
-import type { FactsByHost } from '../../model/facts.js';
+import type { FactsByHost, HostFacts } from '../../model/facts.js';
 import { flatMapWithFacts, quorumMembersOf } from '../../model/queries/instances.js';
-import type { ResolvedCluster } from '../../model/resolved.js';
+import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import { damagedDataFiles, describeDamage } from '../../plan/repair/damage.js';
 import { LAST_COPY_ADVICE, quorumRepairsOf } from '../../plan/repair/methods.js';
+import { formatList } from '../../util/text.js';
 
 export const hostFiles = check({
   id: 'host.files',
@@ -32,12 +36,19 @@ export const hostFiles = check({
       const files = damagedDataFiles(node, host);
       const [first] = files;
       return first === undefined
-        ? []
+        ? unreadableFiles(target, node, host)
         : [asRootCause([target], crit(target, first.path, describeDamage(files), repairRemedy(resolved, facts)))];
     });
     return findings.length > 0 || nodes.length === 0 ? findings : [ok(CLUSTER_FINDING_TARGET, null, 'no damaged file was found')];
   },
 });
+
+function unreadableFiles(target: string, { layout }: PlacedInstance, host: HostFacts): readonly Finding[] {
+  const paths = layout.dataDirs.flatMap(({ path }) => (host.scans?.[path]?.unreadable ?? []).map((name) => `${path}/${name}`));
+  if (paths.length === 0) return [];
+  const fix = remedy`Check their owner and mode with ${on(host.host, reads('ls -l', ...paths.slice(0, 3)))}. They must belong to ${host.user}.`;
+  return [unknown(target, `could not read ${formatList(paths, 3)}`, fix)];
+}
 
 /** One `provision` repairs all nodes, so they share the remedy. With facts from only some quorum members, it decides what else it needs. */
 export function repairRemedy(resolved: ResolvedCluster, facts: FactsByHost): Remedy {

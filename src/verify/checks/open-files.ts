@@ -1,5 +1,7 @@
 // host.open-files: checks file descriptor usage. A JVM that runs out of descriptors stops serving but does not exit.
-import { crit, ok, unknown, warn, remedy, ops, conditional, check, facts } from '../../model/checks/check.js';
+import { crit, ok, unknown, warn, remedy, ops, conditional, check, facts, on, reads } from '../../model/checks/check.js';
+
+const CONNECTIONS_BY_CLIENT = `ss -Htn state established | awk '{ sub(/:[0-9]+$/, "", $4); print $4 }' | sort | uniq -c | sort -n | tail`;
 
 export const hostOpenFiles = check({
   id: 'host.open-files',
@@ -17,7 +19,7 @@ export const hostOpenFiles = check({
       if (service === undefined) return [];
       const { openFiles, openFilesLimit, state } = service;
       if (state !== 'running') return [ok(target, null, 'is not running, so it has no open files')];
-      const fix = remedy`Increase "ulimit -n" for the user on ${name}, then run ${conditional(ops.restart(instance.component, name))}.`;
+      const fix = remedy`A client that leaks connections is the usual cause: ${on(name, reads('sh -c', CONNECTIONS_BY_CLIENT))} counts them by address. Otherwise increase "ulimit -n" for the user there, then run ${conditional(ops.restart(instance.component, name))}.`;
       if (openFiles === null || openFilesLimit === null)
         return [unknown(target, 'could not read the number of open files', `Check /proc/${String(service.pid)}/limits on ${name}.`)];
       const percent = Math.round((openFiles / openFilesLimit) * 100);

@@ -1,6 +1,20 @@
-import { asRootCause, crit, ok, unknown, warn, remedy, ops, on, reads, check, facts } from '../../model/checks/check.js';
+import {
+  asRootCause,
+  conditional,
+  crit,
+  ok,
+  unknown,
+  warn,
+  remedy,
+  ops,
+  on,
+  reads,
+  restarts,
+  check,
+  facts,
+} from '../../model/checks/check.js';
 import { formatList } from '../../util/text.js';
-import type { Finding } from '../../model/check.js';
+import type { Finding, Remedy } from '../../model/check.js';
 import type { HostFacts, ListeningSocket } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { flatMapWithFacts } from '../../model/queries/instances.js';
@@ -42,7 +56,7 @@ function judgePorts({ instance, layout }: PlacedInstance, host: HostFacts): read
           target,
           port.port,
           `port ${port.port} (${port.name}) is in use by ${describeProcess(listener, host.clockMs)}, which fams-ops did not start`,
-          `If this is a manually started ${component} of this cluster, leave it running; fams-ops does not manage it. Otherwise ask ${listener.user} about the process, or give ${component} a different port under ${port.inventoryKey ?? (port.metrics ? 'metrics' : 'ports')}: in the inventory.`,
+          remedy`${askOwner(listener, instance)} about the process, or give ${component} a different port under ${port.inventoryKey ?? (port.metrics ? 'metrics' : 'ports')}: in the inventory.`,
         ),
       ),
     );
@@ -77,4 +91,11 @@ function describeProcess({ pid, command, user, startedSecondsAgo: ago }: Listeni
   const program = command === null ? '' : ` (${command.replace(/\s+/g, ' ').slice(0, 80)})`;
   const since = ago === undefined ? '' : `, running since ${new Date(nowMs - ago * 1000).toISOString().replace(/\.\d+Z$/, 'Z')}`;
   return `process ${pid} of user ${user}${program}${since}`;
+}
+
+/** Only a JVM can be the same service, started by hand. */
+function askOwner({ pid, command, user }: ListeningSocket, { component, host }: PlacedInstance['instance']): Remedy {
+  if (pid === null || command?.includes('java') !== true) return remedy`Ask ${user}`;
+  const start = conditional(ops.start(component, host.name));
+  return remedy`If this is a manually started ${component} of this cluster, end it with ${conditional(on(host.name, restarts('kill', String(pid))))}, wait until it has exited, and run ${start}. Otherwise ask ${user}`;
 }

@@ -9,6 +9,7 @@ import type { Finding, Remedy } from '../../model/check.js';
 import type { FactsByHost, HostFacts, ServiceFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { repairRemedy } from './files.js';
+import { forHost, reads } from '../../model/checks/remedy.js';
 
 const LIMITS = { recentMinutes: 15, warnRestarts: 2, steadySeconds: 30 };
 
@@ -89,7 +90,10 @@ function judgeService(placed: PlacedInstance, host: HostFacts, limits: typeof LI
   const { component } = instance;
   const target = `${host.host}/${component}`;
   const service = host.services[component];
-  const logs = remedy`Check ${ops.logs(component, host.host)}`;
+  // The log of a process that was killed says nothing of it.
+  const logs = /signal (SIG)?KILL/.test(service?.lastExit ?? '')
+    ? remedy`Unless somebody has killed it, the host ran out of memory: look for the OOM killer with ${forHost(host.host, reads('dmesg -T | grep -i oom'))} as root, and check ${ops.logs(component, host.host)}`
+    : remedy`Check ${ops.logs(component, host.host)}`;
   if (service === undefined || service.state === 'absent')
     return warn(target, 'absent', 'is not installed', remedy`Run ${ops[deployCommandOf(component)]}.`);
   if (service.isFinished === true) return ok(target, 'finished', 'has finished');

@@ -49,6 +49,7 @@ function contextOf(kafka: Partial<ComponentRuntime>, allow: readonly Risk['name'
     runtimeOf: (component: ComponentName) => (component === 'kafka' ? { ...stub, ...kafka } : runtimeOf(component)),
     serviceFailure: () => Promise.resolve(null),
     tryJava: () => Promise.resolve(null),
+    probeWrite: () => Promise.resolve(null),
     clock: instantClock(),
     holder: currentProcessAsLockHolder,
     isDead: isLockHolderDead,

@@ -37,7 +37,7 @@ describe('leaderlessPartitions', () => {
 
 describe('an unclean election', () => {
   const leaderless = leaderlessPartitions([2], metadata([0, 1], { replicas, isr: [2] }, { replicas: [2], isr: [2] }));
-  const elections = [{ topic: 't', partition: 0, lost: [2], leader: 1, end: 7 }];
+  const elections = [{ topic: 't', partition: 0, lost: [2], leader: 1, end: 7, candidates: [] }];
 
   it('requires --allow data-loss, and reports the offset from which records are lost', () => {
     const risks = uncleanElectionStage('10.0.0.2', elections, () => true).flatMap(({ actions }) =>
@@ -50,7 +50,7 @@ describe('an unclean election', () => {
 
   it('lists the losses of internal topics last', () => {
     const isUserTopic = (topic: string): boolean => topic !== 't';
-    const more = [...elections, { topic: 'u', partition: 3, lost: [2], leader: 0, end: 9 }];
+    const more = [...elections, { topic: 'u', partition: 3, lost: [2], leader: 0, end: 9, candidates: [] }];
     const [risk] = uncleanElectionStage('10.0.0.2', more, isUserTopic).flatMap(({ actions }) => actions.flatMap(({ risks }) => risks));
     expect(risk?.detail).toMatch(/u\/3 from offset 9, t\/0 from offset 7$/);
   });

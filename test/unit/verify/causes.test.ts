@@ -90,6 +90,13 @@ describe('a stopped broker', () => {
     expect(alertsOf(problems)).toContain('check="host.service",target="n3/kafka"} 2');
   });
 
+  it('leaves the offer of an election in place if its host cannot be reached', () => {
+    if (!stopped.metadata.ok) throw new Error('no metadata');
+    const metadata = read(withPartition(stopped.metadata.value, 0, { leader: -1, isr: [2] }));
+    const leader = problemsOf(withHost({ ...stopped, metadata }, 'reach', 'n3', REFUSED)).find(({ id }) => id === 'kafka.leader');
+    expect([leader?.causedBy, leader?.fix]).toEqual([undefined, expect.stringContaining('--elect-leaders')]);
+  });
+
   it('is not blamed for a replica that lags on another broker', () => {
     if (!stopped.metadata.ok) throw new Error('no metadata');
     const metadata = read(withPartition(stopped.metadata.value, 0, { isr: [0] }));

@@ -111,7 +111,8 @@ describe('host.ports', () => {
       ) as string,
     });
     expect(report?.fix).not.toMatch(/(end|stop|terminate) (that|the|this) process|kill/i);
-    expect(report?.fix).toContain('manually started kafka of this cluster, leave it running');
+    const byHand = onN2({ listeners: broker({ pid: 7, user: 'fams', command: 'java -Xmx1G kafka.Kafka' }) })[1];
+    expect(byHand?.fix).toMatch(/manually started kafka of this cluster.*kill 7.*fams-ops start kafka --limit n2/);
     expect(onN2({ listeners: unmanaged, services: stopped })[1]?.status).toBe('crit');
     const other = onN2({ listeners: broker({ pid: null, uid: 0, user: 'root', command: null }) });
     expect(other[1]?.message).toBe('port 9092 (broker) is in use by a process of user root, which fams-ops did not start');

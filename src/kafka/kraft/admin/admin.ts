@@ -35,6 +35,7 @@ import { transactionAdmin } from './transactions.js';
 import { userAdmin } from './user-admin.js';
 import { createNamedAcls, deleteNamedAcls, listAcls } from './acls.js';
 import { readRegisteredBrokers } from './nodes.js';
+import { compareKraftReplicas } from './replica-comparison.js';
 
 const REQUEST_TIMEOUT_MS = 6000;
 
@@ -50,6 +51,10 @@ export const kraftAdminFactory =
       cachedMetadata,
       leaderRetryOf(deadlineMs, live.signal),
     );
+    const offsets: Pick<KafkaAdmin, 'listOffsets' | 'offsetsForTime'> = {
+      listOffsets: (partitions, at) => readOffsets(leaders, context, partitions, at),
+      offsetsForTime: (partitions, time) => readOffsetsAtTimestamp(leaders, context, partitions, time),
+    };
     return {
       metadata: () => leaders.refresh(),
       brokerMetadata: (host, port) => withNodeConnection(context, host, port, readBrokerMetadata),
@@ -67,8 +72,8 @@ export const kraftAdminFactory =
       topicDeletion: (facts) => kraftTopicDeletionSetting(resolved, facts),
       setClusterConfig: (key, value) => withAnyBroker(context, (broker) => setClusterConfig(broker, key, value)),
       deleteTopics: (names) => withAnyBroker(context, (broker) => deleteTopics(broker, names)),
-      listOffsets: (partitions, at) => readOffsets(leaders, context, partitions, at),
-      offsetsForTime: (partitions, time) => readOffsetsAtTimestamp(leaders, context, partitions, time),
+      ...offsets,
+      compareReplicas: (metadata) => compareKraftReplicas(context, offsets, metadata),
       fetch: (partition, from, maxBytes) => fetchRecords(leaders, context, partition, from, maxBytes),
       reassignPartitions: (moves) => withAnyBroker(context, (broker) => startReassignments(broker, moves)),
       electPreferred: async (partitions) => {

@@ -2,7 +2,7 @@
 // run finds the move again until the metadata log has the new endpoints.
 import { refusal, type AppError } from '../../../errors/app-error.js';
 import type { HostName } from '../../../model/cluster.js';
-import type { FactsByHost, HostFacts } from '../../../model/facts.js';
+import type { FactsByHost } from '../../../model/facts.js';
 import type { MetadataLogLocation } from '../../../model/membership.js';
 import { actionHead, type Action, type Risk, type Stage } from '../../../model/plan/action.js';
 import {
@@ -22,6 +22,7 @@ import { CONTROLLER } from '../controller-spec.js';
 import { metaPropertiesId } from '../damaged-files.js';
 import { deployedQuorumSize, isSameNode, type AddressChange } from '../quorum/moved-nodes.js';
 import { textOf } from '../security/pki.js';
+import { withServiceStopped } from '../../../model/queries/service-stopped.js';
 
 export interface AddressChangePlan {
   readonly stages: readonly Stage[];
@@ -87,15 +88,8 @@ function stopStage(services: readonly PlacedInstance[], facts: FactsByHost): Sta
 }
 
 function withStopped({ resolved, facts, metadata }: ObservedCluster, stopped: readonly PlacedInstance[]): ObservedCluster {
-  const hosts = new Map<HostName, HostFacts>(facts);
-  for (const { instance } of stopped) {
-    const host = hosts.get(instance.host.name);
-    const service = host?.services[instance.component];
-    if (host === undefined || service === undefined || service.state === 'absent') continue;
-    hosts.set(host.host, { ...host, services: { ...host.services, [instance.component]: { ...service, state: 'stopped', pid: null } } });
-  }
   const placed = resolved.placed.map((one) => (stopped.some((other) => isSameNode(one, other)) ? { ...one, running: null } : one));
-  return { resolved: { ...resolved, placed }, facts: hosts, metadata };
+  return { resolved: { ...resolved, placed }, facts: stopped.reduce(withServiceStopped, facts), metadata };
 }
 
 function withVotersMoved({ resolved, facts }: ObservedCluster): ObservedCluster {

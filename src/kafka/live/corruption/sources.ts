@@ -15,6 +15,9 @@ import { consumerGroupsSource, metadata } from '../sources.js';
 import { BROKER_LOG_MS, readDamageLog, saveDamageLog, suspectsOf, type BrokerDamageLog, type DamageReport } from './broker-log.js';
 import { findPartition, probeReplicas, scanSubjectOf, type ExaminedPartition } from './replicas.js';
 import { probeReplica } from './scan.js';
+import type { ReplicaComparison } from '../../../model/incomplete-replicas.js';
+import { isPartitionOffline } from '../../../model/queries/topics.js';
+import { LISTING_MS } from '../replica-comparison/listing.js';
 
 const REQUEST_TIMEOUT_MS = 8000;
 const MINUTE = 60_000;
@@ -36,6 +39,19 @@ export const damageLogSource = defineHostDataSource<BrokerDamageLog | null>({
   read: async (host, { resolved, live }) => {
     const broker = placedInstancesOf(resolved, KAFKA_COMPONENT).find(({ instance }) => instance.host.name === host);
     return broker !== undefined && canReadReplicas(resolved) ? readDamageLog(broker, live) : null;
+  },
+});
+
+export const replicaComparisonSource = defineClusterDataSource<ReplicaComparison>({
+  id: 'replicaComparison',
+  what: 'the files of the replicas',
+  fix: metadata.fix,
+  deadlineMs: LISTING_MS + MINUTE,
+  maxAgeMs: MINUTE,
+  read: async (context) => {
+    const current = await context.once(metadata);
+    const { compareReplicas } = context.createAdmin(context.resolved, context.live, REQUEST_TIMEOUT_MS, current);
+    return compareReplicas?.(current) ?? { incomplete: [], unread: new Map() };
   },
 });
 
@@ -118,8 +134,11 @@ async function unreadablePositions(
   const probes = positions.map(async (position) => {
     const partition = findPartition(current, position);
     if (partition === undefined) return [];
-    // Other checks report a leader that does not respond.
-    const range = await probeReplica(scanSubjectOf(admin, partition, partition.leader), position.offset).catch(() => null);
+    // kafka.leader reports a partition without a leader. After any other failure the offset is suspect, so all replicas are read there.
+    if (isPartitionOffline(current, partition)) return [];
+    const range = await probeReplica(scanSubjectOf(admin, partition, partition.leader), position.offset).catch(() => ({
+      from: position.offset,
+    }));
     return range === null ? [] : [{ ...position, offset: range.from }];
   });
   return (await Promise.all(probes)).flat();

@@ -24,6 +24,7 @@ import { readZkClusterIds, readZkLeaderEpochs, kafka08RecordLog } from './record
 import { fetchRecords, readStartOrEndOffsets, readOffsetBoundsAtTime } from './records.js';
 import { alterTopicZnodes, markTopicForDeletion, createTopicZnodes } from './topic-znodes.js';
 import { sumOf } from '../../../util/collections.js';
+import { compareReplicas } from '../../live/replica-comparison/compare.js';
 
 const REQUEST_TIMEOUT_MS = 6000;
 /** Znode, relative to the chroot, that asks a running fams-ops to stop its reassignments. Exists until that run has read it. */
@@ -38,6 +39,7 @@ export const zkAdminFactory: KafkaAdminFactory = (resolved, live, deadlineMs = R
   const leaders = new LeaderRouter(() => inSession(readClusterMetadata), cachedMetadata);
   const racks = brokerRacksOf(resolved);
   const context = { resolved, live, deadlineMs };
+  const listOffsets: KafkaAdmin['listOffsets'] = (partitions, at) => readStartOrEndOffsets(leaders, context, partitions, at);
   return {
     metadata: () => leaders.refresh(),
     brokerMetadata: (host, port) => readMetadataFromEndpoint(host, port, live, deadlineMs),
@@ -57,7 +59,8 @@ export const zkAdminFactory: KafkaAdminFactory = (resolved, live, deadlineMs = R
     topicDeletion: (facts) => zkTopicDeletionSetting(resolved, facts),
     setClusterConfig: (key) => Promise.reject(new Error(`Kafka 0.8.2 cannot set ${key} as a cluster-wide config`)),
     deleteTopics: (names) => inSession((client, chroot) => collectErrors(names, (name) => markTopicForDeletion(client, chroot, name))),
-    listOffsets: (partitions, at) => readStartOrEndOffsets(leaders, context, partitions, at),
+    listOffsets,
+    compareReplicas: (metadata) => compareReplicas(context, { listOffsets }, metadata, null),
     offsetsForTime: (partitions, time) => readOffsetBoundsAtTime(leaders, context, partitions, time),
     fetch: (partition, from, maxBytes) => fetchRecords(leaders, context, partition, from, maxBytes),
     reassignPartitions: (reassignments) => {

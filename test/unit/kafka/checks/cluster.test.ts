@@ -78,6 +78,15 @@ describe('kafka.leader', () => {
     expect(brief(partition({ leader: 9 }))).toEqual(['crit t/1']);
   });
 
+  it('offers an election if Kafka waits for a broker that is gone, or for none', () => {
+    const [waiting] = partition({ leader: -1, replicas: [0, 9], isr: [9] });
+    expect([waiting?.message, waiting?.fix]).toEqual([
+      expect.stringContaining('waits for broker 9'),
+      expect.stringContaining('--elect-leaders'),
+    ]);
+    expect(partition({ leader: -1, isr: [] })[0]?.fix).toMatch(/^If this lasts.*--elect-leaders/);
+  });
+
   it('summarizes healthy partitions in one line', () => {
     expect(judge(kafkaLeader, {}).map(({ message }) => message)).toEqual(['3 partitions of 1 topic, each with a leader']);
     expect(brief(judge(kafkaLeader, { topics: [] }))).toEqual(['ok cluster']);

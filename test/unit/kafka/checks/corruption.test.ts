@@ -5,7 +5,7 @@ import { kafkaCorruption } from '../../../../src/kafka/checks/corruption.js';
 import { kafkaLag } from '../../../../src/kafka/checks/lag.js';
 import { kafkaTruncation } from '../../../../src/kafka/checks/truncation.js';
 import type { BrokerDamageLog } from '../../../../src/kafka/live/corruption/broker-log.js';
-import { corruptionSource, damageLogSource } from '../../../../src/kafka/live/corruption/sources.js';
+import { corruptionSource, damageLogSource, replicaComparisonSource } from '../../../../src/kafka/live/corruption/sources.js';
 import { logCleanerSource, type UncleanablePartitions } from '../../../../src/kafka/live/log-cleaner.js';
 import { consumerGroupsSource, metadata } from '../../../../src/kafka/live/sources.js';
 import { buildCheckEvidence, clusterEvidenceEntry, perHostEvidenceEntry } from '../../../../src/model/checks/evidence.js';
@@ -15,6 +15,7 @@ import { metadataOf } from '../../../../src/model/queries/topics.js';
 import { evaluateChecks } from '../../../../src/verify/judge.js';
 import { read } from '../../../support/fixtures/evidence.js';
 import { clusterFor } from '../../../support/fixtures/facts.js';
+import type { IncompleteReplica } from '../../../../src/model/incomplete-replicas.js';
 
 const HOSTS = ['a', 'b', 'c'];
 const ID = { topic: 't', partition: 0 };
@@ -25,9 +26,11 @@ const resolved = clusterFor({ kafka: '4.4.0', hosts: HOSTS });
 interface Given extends Partial<UncleanablePartitions & Pick<BrokerDamageLog, 'kept'>> {
   readonly states?: readonly ('intact' | 'corrupt' | 'down')[];
   readonly committed?: number;
+  readonly incomplete?: readonly IncompleteReplica[];
+  readonly unread?: readonly string[];
 }
 
-function problems({ states = [], committed = 10, kept = [], uncleanable = [] }: Given) {
+function problems({ states = [], committed = 10, kept = [], uncleanable = [], incomplete = [], unread = [] }: Given) {
   const replicas = states.map((state, broker) => ({
     broker,
     host: HOSTS[broker] ?? '',
@@ -43,6 +46,7 @@ function problems({ states = [], committed = 10, kept = [], uncleanable = [] }: 
       corruptionSource,
       read({ partitions: states.length === 0 ? [] : [{ partition, replicas }], reports: new Map(), groups }),
     ),
+    clusterEvidenceEntry(replicaComparisonSource, read({ incomplete, unread: new Map(unread.map((host) => [host, 'no answer'])) })),
     perHostEvidenceEntry(damageLogSource, each({ reports: [], truncations: [], kept, position: null, isRecordStale: false })),
     perHostEvidenceEntry(logCleanerSource, each({ uncleanable })),
   ]);
@@ -51,10 +55,17 @@ function problems({ states = [], committed = 10, kept = [], uncleanable = [] }: 
     .map(({ status, commands }) => [status, ...commands.map(commandLine)]);
 }
 
+const INCOMPLETE = { ...ID, broker: 0, host: 'a', dir: '/logs/t-0', from: 0, to: 50, sources: [1] };
 const REPLACE = 'fams-ops replace a --replica t-0';
 const RESTORE = 'fams-ops restore DIR --topics t --as t-restored';
 
 it.each<[string, Given, readonly string[]]>([
+  [
+    'deleted segments on a stopped broker',
+    { incomplete: [INCOMPLETE] },
+    ['crit', 'fams-ops stop kafka --limit a', 'rm -r /logs/t-0', 'fams-ops start kafka --limit a'],
+  ],
+  ['replicas that could not be listed', { unread: ['a'] }, ['unknown']],
   ['one corrupt replica', { states: ['corrupt', 'intact'] }, ['crit', REPLACE]],
   ['a suspect replica that is down', { states: ['down', 'intact'] }, ['unknown', 'fams-ops start kafka --limit a']],
   ['a corrupt replica while the other is down', { states: ['corrupt', 'down'] }, ['crit', 'fams-ops start kafka --limit b']],

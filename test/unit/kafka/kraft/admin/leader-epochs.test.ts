@@ -60,5 +60,8 @@ it('prefers the newest leader epoch to the longest log', async () => {
   };
   const live: LiveCluster = { signal: new AbortController().signal, isReachable: () => true, session: unused, dial: unused };
   const partition = { topic: 't', partition: 0, followers: [1, 2, 3], down: [] };
-  expect(await choose([0], [partition], resolvedCluster(), live)).toEqual([{ topic: 't', partition: 0, lost: [0], leader: 2, end: 500 }]);
+  const candidates = [2, 3, 1].map((broker) => ({ broker, ...ends[broker] }));
+  expect(await choose([0], [partition], resolvedCluster(), live)).toEqual([
+    { topic: 't', partition: 0, lost: [0], leader: 2, end: 500, candidates },
+  ]);
 });

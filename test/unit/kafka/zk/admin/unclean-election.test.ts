@@ -53,7 +53,19 @@ async function leaderOf(first: readonly PartitionResponse[], second: readonly Pa
 }
 
 it('chooses the follower with the most records', async () => {
-  expect(await leaderOf([{ offsets: [7n] }], [{ offsets: [5n] }])).toEqual([{ topic: 't', partition: 0, lost: [0], leader: 1, end: 7 }]);
+  expect(await leaderOf([{ offsets: [7n] }], [{ offsets: [5n] }])).toMatchObject([
+    {
+      topic: 't',
+      partition: 0,
+      lost: [0],
+      leader: 1,
+      end: 7,
+      candidates: [
+        { broker: 1, end: 7 },
+        { broker: 2, end: 5 },
+      ],
+    },
+  ]);
   expect(await leaderOf([{ offsets: [0n] }], [{ offsets: [5n] }])).toMatchObject([{ leader: 2, end: 5 }]);
 });
 

@@ -1,0 +1,106 @@
+// Finds the replicas that lack records which Kafka has not deleted.
+// Invariant: a replica is reported if it has lost a whole segment of unexpired records, and never for what retention or fams-ops has deleted.
+import { errorReasonOf } from '../../../errors/app-error.js';
+import type { HostName } from '../../../model/cluster.js';
+import { replicaName } from '../../../model/corruption.js';
+import type { IncompleteReplica, ReplicaComparison } from '../../../model/incomplete-replicas.js';
+import type { KafkaAdmin } from '../../../model/kafka-admin.js';
+import type { LiveCluster } from '../../../model/live.js';
+import type { ClusterMetadata, PartitionState } from '../../../model/observed.js';
+import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../../../model/queries/instances.js';
+import { activePartitions } from '../../../model/queries/topics.js';
+import type { ResolvedCluster } from '../../../model/resolved.js';
+import { readBrokerListing, type BrokerListing } from './listing.js';
+
+type Partition = PartitionId & PartitionState;
+
+/** A replica whose files begin after those of an in-sync peer. Replicas roll and expire their segments independently, so that is common. */
+export type LateStart = IncompleteReplica & { readonly to: number };
+
+/** Kafka rejects a request that names a partition twice. */
+export const partitionsOf = (replicas: readonly PartitionId[]): readonly PartitionId[] => [
+  ...new Map(replicas.map((replica) => [partitionName(replica), replica])).values(),
+];
+
+/** Of these replicas, returns those whose missing records Kafka would still keep. Throws if that cannot be told. */
+export type RetentionJudge = (replicas: readonly LateStart[], metadata: ClusterMetadata) => Promise<readonly LateStart[]>;
+
+/** @param unexpiredAmong null on Kafka 0.8, which expires by file times. There, only the files that a broker has open tell of a deletion. */
+export async function compareReplicas(
+  { resolved, live }: { readonly resolved: ResolvedCluster; readonly live: LiveCluster },
+  admin: Pick<KafkaAdmin, 'listOffsets'>,
+  metadata: ClusterMetadata,
+  unexpiredAmong: RetentionJudge | null,
+): Promise<ReplicaComparison> {
+  const unread = new Map<HostName, string>();
+  const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT).filter(({ instance }) => live.isReachable(instance.host.name));
+  const reads = brokers.map((broker) =>
+    readBrokerListing(broker, live).catch((error: unknown) => {
+      unread.set(broker.instance.host.name, errorReasonOf(error));
+      return [];
+    }),
+  );
+  const compared = await incompleteAmong((await Promise.all(reads)).flat(), admin, metadata, unexpiredAmong);
+  return { incomplete: compared.incomplete, unread: new Map([...compared.unread, ...unread]) };
+}
+
+export async function incompleteAmong(
+  listings: readonly BrokerListing[],
+  { listOffsets }: Pick<KafkaAdmin, 'listOffsets'>,
+  metadata: ClusterMetadata,
+  unexpiredAmong: RetentionJudge | null,
+): Promise<ReplicaComparison> {
+  const unread = new Map<HostName, string>();
+  const partitions = activePartitions(metadata);
+  const deleted = partitions.flatMap((partition) => deletedWhileOpen(partition, listings));
+  const late = unexpiredAmong === null ? [] : partitions.flatMap((partition) => lateStarts(partition, listings));
+  if (unexpiredAmong === null || late.length === 0) return { incomplete: deleted, unread };
+  try {
+    // Read after the listings: a log start offset only grows, so a deletion by Kafka in between is no finding.
+    const starts = await listOffsets(partitionsOf(late), 'first');
+    const aboveLogStart = late.flatMap((replica) => {
+      const start = starts.get(partitionName(replica));
+      if (start?.ok !== true) throw new Error(`${partitionName(replica)}: ${start?.reason ?? 'no log start offset'}`);
+      return start.value < replica.to ? [{ ...replica, from: Math.max(replica.from, start.value) }] : [];
+    });
+    const lost = aboveLogStart.length === 0 ? [] : await unexpiredAmong(aboveLogStart, metadata);
+    const isSame = (a: IncompleteReplica) => (b: IncompleteReplica) => a.broker === b.broker && replicaName(a) === replicaName(b);
+    return { incomplete: [...lost, ...deleted.filter((one) => !lost.some(isSame(one)))], unread };
+  } catch (error) {
+    for (const { host } of late) unread.set(host, errorReasonOf(error));
+    return { incomplete: deleted, unread };
+  }
+}
+
+function replicasOf(partition: Partition, listings: readonly BrokerListing[]) {
+  return listings.flatMap(({ broker, host, replicas }) => {
+    const files = replicas.get(replicaName(partition));
+    return files !== undefined && partition.replicas.includes(broker) ? [{ broker, host, ...files }] : [];
+  });
+}
+
+function sourcesOf(partition: Partition, replicas: ReturnType<typeof replicasOf>, below: number) {
+  return replicas.filter(({ broker, first, deleted }) => partition.isr.includes(broker) && deleted === null && (first ?? Infinity) < below);
+}
+
+function deletedWhileOpen(partition: Partition, listings: readonly BrokerListing[]): readonly IncompleteReplica[] {
+  const replicas = replicasOf(partition, listings);
+  return replicas.flatMap(({ broker, host, dir, deleted }) => {
+    if (deleted === null) return [];
+    const sources = sourcesOf(partition, replicas, deleted + 1).map((source) => source.broker);
+    return [{ topic: partition.topic, partition: partition.partition, broker, host, dir, from: deleted, to: null, sources }];
+  });
+}
+
+/** A partition without a leader has no log start offset to compare with. */
+function lateStarts(partition: Partition, listings: readonly BrokerListing[]): readonly LateStart[] {
+  const replicas = partition.leader < 0 ? [] : replicasOf(partition, listings);
+  return replicas.flatMap(({ broker, host, dir, first, isTrimmed }) => {
+    const earlier = first === null || isTrimmed ? [] : sourcesOf(partition, replicas, first);
+    if (first === null || earlier.length === 0) return [];
+    const from = Math.min(...earlier.map((source) => source.first ?? first));
+    const sources = earlier.map((source) => source.broker);
+    return [{ topic: partition.topic, partition: partition.partition, broker, host, dir, from, to: first, sources }];
+  });
+}

@@ -1,0 +1,48 @@
+// Reads which segments a broker's replicas begin with, and which have been deleted under the running broker.
+import { loadRemoteScript, requireScriptSuccess } from '../../../hosts/session/scripts.js';
+import type { HostName } from '../../../model/cluster.js';
+import type { LiveCluster } from '../../../model/live.js';
+import { runningBrokerId } from '../../../model/queries/instances.js';
+import type { PlacedInstance } from '../../../model/resolved.js';
+
+export const LISTING_MS = 20_000;
+
+export interface ReplicaListing {
+  readonly dir: string;
+  /** The base offset of the oldest segment on disk; null if there is none. */
+  readonly first: number | null;
+  /** Whether `topics trim` or `provision` has deleted the segments before it. */
+  readonly isTrimmed: boolean;
+  /** The base offset of the oldest segment that only the running broker still has open. */
+  readonly deleted: number | null;
+}
+
+export interface BrokerListing {
+  readonly broker: number;
+  readonly host: HostName;
+  /** By `replicaName`. */
+  readonly replicas: ReadonlyMap<string, ReplicaListing>;
+}
+
+/** @throws AppError if the script fails */
+export async function readBrokerListing(broker: PlacedInstance, live: LiveCluster): Promise<BrokerListing> {
+  const { instance, layout, running, onDisk } = broker;
+  const session = live.session(instance.host.name);
+  const dirs = (running ?? onDisk)?.dataDirs ?? layout.dataDirs.map(({ path }) => path);
+  const options = { deadlineMs: LISTING_MS, maxOutput: 64 << 20, signal: live.signal };
+  const outcome = await session.run(loadRemoteScript('first-segments'), [layout.service.base, ...dirs], options);
+  const { stdout } = requireScriptSuccess(session, outcome, 'list its segments');
+  return { broker: runningBrokerId(broker), host: instance.host.name, replicas: parseListing(stdout) };
+}
+
+export function parseListing(text: string): BrokerListing['replicas'] {
+  const trimmed = new Set(text.match(/(?<=^trimmed ).*/gm));
+  const replicas = new Map<string, ReplicaListing>();
+  for (const [, kind, dir = '', name = '', base = ''] of text.matchAll(/^(first|deleted) (.*\/([\w.-]+-\d+))\/(\d{20})\.log$/gm)) {
+    const known = replicas.get(name) ?? { dir, first: null, isTrimmed: false, deleted: null };
+    const offset = Number(base);
+    if (kind === 'first') replicas.set(name, { ...known, dir, first: offset, isTrimmed: trimmed.has(`${name} ${base}`) });
+    else replicas.set(name, { ...known, deleted: Math.min(known.deleted ?? offset, offset) });
+  }
+  return replicas;
+}

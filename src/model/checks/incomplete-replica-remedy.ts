@@ -1,0 +1,20 @@
+// How to get the records of incomplete replicas back.
+import type { Remedy } from '../check.js';
+import { replicaName } from '../corruption.js';
+import type { IncompleteReplica } from '../incomplete-replicas.js';
+import { changes, conditional, destroys, on, ops, remedy, restarts } from './remedy.js';
+
+/**
+ * @param replicas all incomplete replicas of one broker
+ * @param canReplace whether `replace --replica` works: on Kafka 4, for a running broker. It restarts the broker, so it suits only one replica.
+ */
+export function incompleteReplicaRemedy(replicas: readonly [IncompleteReplica, ...IncompleteReplica[]], canReplace: boolean): Remedy {
+  const [{ host, ...first }] = replicas;
+  if (replicas.some(({ sources }) => sources.length === 0))
+    return remedy`No in-sync replica has all of these records on disk, but the broker serves them until it stops. To keep them, run ${conditional(changes('fams-ops backup DIR'))}. To give them up, run ${conditional(destroys('fams-ops restart kafka --limit', host, '--allow', 'data-loss'))}.`;
+  if (canReplace && replicas.length === 1)
+    return remedy`Run ${restarts('fams-ops replace', host, '--replica', replicaName(first))}, which copies an intact replica.`;
+  const stop = conditional(restarts('fams-ops stop kafka --limit', host));
+  const remove = on(host, destroys('rm -r', ...replicas.map(({ dir }) => dir)));
+  return remedy`Other brokers have these records. To copy the replicas from them, run ${stop}, then ${conditional(remove)}, then ${conditional(ops.start('kafka', host))}.`;
+}

@@ -1,0 +1,50 @@
+// Invariant: no action makes an incomplete replica the leader, or starts its broker, which lets Kafka do so, unless the user accepts that.
+import { incompleteReplicaRemedy } from '../model/checks/incomplete-replica-remedy.js';
+import { replicaName } from '../model/corruption.js';
+import { describeIncomplete, type IncompleteReplica, type ReplicaComparison } from '../model/incomplete-replicas.js';
+import type { ClusterMetadata } from '../model/observed.js';
+import { componentsRestartedBy, type Action, type Risk } from '../model/plan/action.js';
+import { KAFKA_COMPONENT } from '../model/queries/instances.js';
+import { activePartitions, registeredBrokerIds } from '../model/queries/topics.js';
+import { groupBy } from '../util/collections.js';
+import { formatList } from '../util/text.js';
+
+export interface BrokerChange {
+  readonly action: Action;
+  readonly broker: number;
+  readonly starts: boolean;
+  readonly stops: boolean;
+}
+
+export const restartsBroker = (action: Action): boolean =>
+  action.kind === 'segments-restart' || componentsRestartedBy(action).includes(KAFKA_COMPONENT);
+
+/** @param canReplace whether the Kafka generation has `replace --replica` */
+export function incompleteReplicaRisks(
+  { action, broker, starts, stops }: BrokerChange,
+  { incomplete, unread }: ReplicaComparison,
+  metadata: ClusterMetadata,
+  canReplace: boolean,
+): readonly Risk[] {
+  const reason = starts ? unread.get(action.host) : undefined;
+  if (reason !== undefined)
+    return [
+      { name: 'data-loss', detail: `could not check that its replicas are complete: ${reason}`, lasting: true, remedy: 'Try again.' },
+    ];
+  if (incomplete.length === 0) return [];
+  const states = new Map(activePartitions(metadata).map((state) => [replicaName(state), state]));
+  const isCopied = (replica: IncompleteReplica): boolean =>
+    action.kind === 'replica-set-aside' && replicaName(action.replica) === replicaName(replica);
+  const takesOver = (replica: IncompleteReplica): boolean => {
+    const state = states.get(replicaName(replica));
+    return state?.leader === broker && state.replicas.find((id) => id !== broker && state.isr.includes(id)) === replica.broker;
+  };
+  const atRisk = incomplete.filter((replica) => !isCopied(replica) && (replica.broker === broker ? starts : stops && takesOver(replica)));
+  const byHost = groupBy(incomplete, ({ host }) => host);
+  return [...groupBy(atRisk, ({ host }) => host)].map(([host, own]) => ({
+    name: 'data-loss',
+    detail: `${formatList(own.map(describeIncomplete), 3)}, and would discard those records as the leader`,
+    lasting: true,
+    remedy: incompleteReplicaRemedy(byHost.get(host) ?? own, canReplace && registeredBrokerIds(metadata).has(own[0].broker)).fix,
+  }));
+}

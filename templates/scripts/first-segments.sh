@@ -1,0 +1,21 @@
+# first-segments.sh BASE LOG_DIR...: lists what tells whether somebody has deleted segments. Read-only. Prints
+#   first PATH             the oldest segment of each replica
+#   deleted PATH           each segment that the broker has open under its own name, although it is gone. Kafka renames one before deleting it.
+#   trimmed REPLICA BASE   the oldest segment that segments-delete.sh has kept
+# requires: nothing
+run=$1/run/kafka
+shift
+for dir; do
+  [ -e "$dir" ] || continue
+  [ -r "$dir" ] && [ -x "$dir" ] || { echo "cannot read $dir" >&2 && exit 1; }
+  for replica in "$dir"/*-*[0-9]; do
+    for segment in "$replica"/*.log; do
+      [ ! -e "$segment" ] || printf 'first %s\n' "$segment"
+      break
+    done
+  done
+done
+# shellcheck disable=SC2012
+{ read -r pid _ <"$run.child" && ls -l "/proc/$pid/fd" | sed -n 's|^.* -> \(/.*[0-9]\.log\) (deleted)$|deleted \1|p'; } 2>/dev/null
+sed 's/^/trimmed /' "$run.trimmed" 2>/dev/null
+exit 0

@@ -1,0 +1,111 @@
+// Invariant: no command makes an incident worse, and the printed remedy brings back every acknowledged record.
+import { expect, it } from 'vitest';
+import { describeGenerations } from '../support/bed/cluster-fixture.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { waitUntil } from '../support/runner/wait-until.js';
+import { moveToExt4 } from '../support/faults/logdirs.js';
+
+const PATIENCE = { timeout: 240_000, interval: 2000 };
+const VALUES = Array.from({ length: 30_000 }, (_, i) => String(i).padStart(90, '0'));
+const FIRST_SEGMENT = '00000000000000000000';
+const topics = ['orders', 'clicks'].map((name) => ({ name, partitions: 1, config: { 'segment.bytes': 1_048_576 } }));
+
+describeGenerations(
+  'the guards of a restart',
+  (generation) => ({
+    hosts: 3,
+    timeout: 900_000,
+    inventory: {
+      streaming: false,
+      topics,
+      ...(generation === KAFKA_4 && { kafka: { config: { 'offsets.topic.num.partitions': 1 } } }),
+    },
+  }),
+  ({ bed, generation, fams, faults, kcat, kcatOn }) => {
+    const problems = async (id: string) =>
+      (await fams.run('verify', '--fast', '--only', id)).result.checks.filter((check) => check.id === id && check.status !== 'ok');
+    const shell = (host: number, script: string): Promise<string> => faults.run(host, ['sh', '-c', `cd; ${script}`]);
+    const deleteFirstSegment = (host: number, topic: string): Promise<string> => shell(host, `rm kafka-logs/${topic}-0/${FIRST_SEGMENT}.*`);
+    const only = (host: number) => ['kafka', '--limit', bed.address(host)] as const;
+
+    async function expectAllRecords(topic: string, host: number): Promise<void> {
+      await expect.poll(() => shell(host, `ls kafka-logs/${topic}-0`), PATIENCE).toContain(`${FIRST_SEGMENT}.log`);
+      expect(await kcat.consume(topic)).toHaveLength(VALUES.length);
+      expect(await problems('kafka.corruption')).toEqual([]);
+    }
+
+    it('refuses the restart of a broker whose segments were deleted, and copies them again', async () => {
+      for (const { name } of topics)
+        await kcat.produceKeyed(
+          name,
+          VALUES.map((value) => `k:${value}`),
+          '-X',
+          'batch.num.messages=500',
+        );
+      await fams.healthy();
+      for (const { name } of topics) await deleteFirstSegment(2, name);
+      const [finding] = await problems('kafka.corruption');
+      expect([finding?.status, finding?.message]).toEqual(['crit', expect.stringContaining('has lost the files')]);
+      expect((await fams.fail(5, 'RISK_REFUSED', 'restart', 'kafka')).what).toContain('data-loss');
+      for (const { argv, host } of finding?.commands ?? []) await (host === null ? fams.succeed(...argv.slice(1)) : faults.run(2, argv));
+      for (const { name } of topics) await expectAllRecords(name, 2);
+    });
+
+    it.runIf(generation === KAFKA_4)('copies one replica with replace, and holds back a stopped broker that lacks segments', async () => {
+      await deleteFirstSegment(1, 'orders');
+      await fams.succeed('replace', bed.address(1), '--replica', 'orders-0');
+      await expectAllRecords('orders', 1);
+      await fams.succeed('stop', ...only(3));
+      await deleteFirstSegment(3, 'clicks');
+      expect((await fams.fail(5, 'RISK_REFUSED', 'start')).todo.join()).toContain('kafka-logs/clicks-0');
+      await shell(3, 'rm -r kafka-logs/clicks-0');
+      await fams.succeed('start');
+      await expectAllRecords('clicks', 3);
+    });
+
+    it('restarts no broker on a host whose clock is days ahead', async () => {
+      await bed.clock(3, '+8d');
+      expect(await problems('host.clock')).toMatchObject([{ status: 'crit', target: bed.address(3) }]);
+      expect((await fams.fail(5, 'RISK_REFUSED', 'restart', ...only(3))).what).toContain('expires records');
+      await bed.clock(3, '0');
+    });
+
+    it.runIf(generation === KAFKA_4)(
+      'names a disk that hangs, starts one write only, and refuses a restart there',
+      { tags: ['mkfs.ext4'] },
+      async () => {
+        const dir = '/home/fams/kafka-logs';
+        await fams.succeed('stop', ...only(3));
+        await moveToExt4(bed, 3, dir);
+        await fams.succeed('start');
+        await faults.root(3, ['fsfreeze', '--freeze', dir]);
+        try {
+          for (let i = 0; i < 2; i += 1)
+            expect((await problems('host.disk')).map(({ status, message }) => `${status} ${message}`)).toEqual([
+              expect.stringMatching(/^crit .*hangs/),
+            ]);
+          expect((await fams.fail(5, 'RISK_REFUSED', 'restart', ...only(3))).what).toContain('hangs');
+          expect((await faults.commands(3)).filter((command) => command.startsWith('dd '))).toHaveLength(1);
+        } finally {
+          await faults.root(3, ['fsfreeze', '--unfreeze', dir]);
+        }
+        await expect.poll(() => problems('host.disk'), PATIENCE).toEqual([]);
+      },
+    );
+
+    it.runIf(generation === KAFKA_4)('brings partitions back after a power cut from which one host does not return', async () => {
+      await fams.healthy();
+      for (const host of [1, 2, 3]) await bed.kill(host);
+      for (const host of [1, 2]) await bed.boot(host);
+      await fams.run('start');
+      await waitUntil('the remedy', PATIENCE.timeout, async () => {
+        const offline = await problems('kafka.leader');
+        return offline.every(({ status, fix }) => status === 'crit' && fix.includes('--elect-leaders')) || JSON.stringify(offline);
+      });
+      if ((await problems('kafka.leader')).length > 0)
+        expect((await fams.fail(5, 'RISK_REFUSED', 'start', '--elect-leaders')).what).toMatch(/ends at offset \d+/);
+      await fams.succeed('start', '--elect-leaders', '--allow', 'data-loss');
+      for (const { name } of topics) await expect.poll(() => kcatOn(1, 2).consume(name), PATIENCE).toHaveLength(VALUES.length);
+    });
+  },
+);

@@ -1,0 +1,124 @@
+// Random histories of one partition: segments roll and expire at each replica's own pace, and somebody may delete some.
+// Invariant: exactly the replicas that lack a segment which Kafka would keep are reported. The script runs on real files.
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, openSync, closeSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { loadRemoteScript } from '../../../../src/hosts/session/scripts.js';
+import { incompleteAmong } from '../../../../src/kafka/live/replica-comparison/compare.js';
+import { parseListing, type BrokerListing } from '../../../../src/kafka/live/replica-comparison/listing.js';
+import { retentionJudgeOf } from '../../../../src/kafka/live/replica-comparison/retention.js';
+import { actionHead, type Action } from '../../../../src/model/plan/action.js';
+import { metadataOf } from '../../../../src/model/queries/topics.js';
+import { incompleteReplicaRisks } from '../../../../src/plan/incomplete-replica-risks.js';
+import { Random } from '../../../world/random.js';
+
+const BROKERS = [0, 1, 2] as const;
+const END = 1000;
+/** One record an hour, of one byte. */
+const HOUR_MS = 3_600_000;
+const segmentName = (base: number): string => `${String(base).padStart(20, '0')}.log`;
+
+const metadataWith = (config: Readonly<Record<string, string>>, leader = 0) =>
+  metadataOf(
+    BROKERS.map((id) => ({ id, host: `h${id}`, port: 9092 })),
+    [{ name: 't', config, partitions: [{ partition: 0, leader, replicas: BROKERS, isr: BROKERS }] }],
+  );
+
+const listingOf = (broker: number, first: number, more = ''): BrokerListing => ({
+  broker,
+  host: `h${broker}`,
+  replicas: parseListing(`first /data/t-0/${segmentName(first)}\n${more}`),
+});
+
+function compare(listings: readonly BrokerListing[], config: Readonly<Record<string, string>>, logStart: number) {
+  const judge = retentionJudgeOf({
+    topicDefaults: () => Promise.resolve(new Map()),
+    offsetsForTime: (partitions, time) => {
+      expect(partitions).toHaveLength(1);
+      const offset = Math.max(logStart, Math.ceil(time / HOUR_MS));
+      return Promise.resolve(new Map([['t/0', { ok: true, value: { earliest: offset, latest: offset } }]]));
+    },
+    bytesOf: ({ to }) => Promise.resolve(END - to),
+    now: () => END * HOUR_MS,
+  });
+  const listOffsets = (partitions: readonly unknown[]) =>
+    Promise.resolve(
+      new Map([
+        ['t/0', partitions.length > 1 ? ({ ok: false, reason: 'INVALID_REQUEST' } as const) : ({ ok: true, value: logStart } as const)],
+      ]),
+    );
+  return incompleteAmong(listings, { listOffsets }, metadataWith({ 'cleanup.policy': 'delete', ...config }), judge);
+}
+
+it.each(Array.from({ length: 60 }, (_, i) => i))('reports exactly the replicas that somebody has cut (seed %i)', async (seed) => {
+  const random = new Random(seed);
+  const hours = random.pick([-1, 300, 700]);
+  const bytes = random.pick([-1, 400]);
+  const keptFrom = Math.max(hours < 0 ? 0 : END - hours, bytes < 0 ? 0 : END - bytes);
+  const starts = BROKERS.map(() => random.between(0, keptFrom));
+  const cut = random.chance(0.5) ? [random.pick(BROKERS)] : [];
+  const listings = BROKERS.map((id) => listingOf(id, cut.includes(id) ? random.between(keptFrom + 2, END) : (starts[id] ?? 0)));
+  const { incomplete, unread } = await compare(
+    listings,
+    { 'retention.ms': String(hours < 0 ? -1 : hours * HOUR_MS), 'retention.bytes': String(bytes) },
+    starts[0] ?? 0,
+  );
+  expect([incomplete.map(({ broker }) => broker), unread.size]).toEqual([cut, 0]);
+});
+
+it('accepts what fams-ops has trimmed, but not a further deletion', async () => {
+  const config = { 'retention.ms': '-1', 'retention.bytes': '-1' };
+  const trimmed = `trimmed t-0 ${segmentName(500).slice(0, 20)}\n`;
+  expect((await compare([listingOf(0, 0), listingOf(1, 500, trimmed)], config, 0)).incomplete).toEqual([]);
+  expect((await compare([listingOf(0, 0), listingOf(1, 600, trimmed)], config, 0)).incomplete).toMatchObject([
+    { from: 0, to: 600, sources: [0] },
+  ]);
+});
+
+it('says that it could not compare if a log start offset is unavailable', async () => {
+  const listOffsets = () => Promise.reject(new Error('timed out'));
+  const { unread } = await incompleteAmong([listingOf(0, 0), listingOf(1, 5)], { listOffsets }, metadataWith({}), (all) =>
+    Promise.resolve(all),
+  );
+  expect([...unread]).toEqual([['h1', 'timed out']]);
+});
+
+describe('the risks of an incomplete replica on broker 1', () => {
+  const comparison = {
+    incomplete: [{ topic: 't', partition: 0, broker: 1, host: 'h1', dir: '/d/t-0', from: 0, to: 9, sources: [0, 2] }],
+    unread: new Map(),
+  };
+  const action: Action = { ...actionHead('h', 'kafka', 'elect'), summary: '' };
+
+  it.each([
+    { what: 'the start of its broker', broker: 1, starts: true, stops: false, leader: 0, risks: 1 },
+    { what: 'the stop of its broker', broker: 1, starts: false, stops: true, leader: 1, risks: 0 },
+    { what: 'the stop of the leader that it follows in the assignment', broker: 0, starts: false, stops: true, leader: 0, risks: 1 },
+    { what: 'the restart of a leader that hands over to another', broker: 2, starts: true, stops: true, leader: 2, risks: 0 },
+  ])('$what has $risks', ({ leader, risks, ...change }) => {
+    const found = incompleteReplicaRisks({ action, ...change }, comparison, metadataWith({}, leader), true);
+    expect(found.map(({ name, remedy }) => [name, remedy?.includes('replace h1 --replica t-0')])).toEqual(
+      Array(risks).fill(['data-loss', true]),
+    );
+  });
+});
+
+describe('first-segments.sh', () => {
+  const base = mkdtempSync(join(tmpdir(), 'fams-ops-segments-'));
+  afterAll(() => rmSync(base, { recursive: true }));
+
+  it.skipIf(process.platform !== 'linux')('tells a segment that somebody has deleted from one that Kafka has', () => {
+    const dir = join(base, 'logs with space', 't-0');
+    for (const path of [dir, join(base, 'run')]) mkdirSync(path, { recursive: true });
+    writeFileSync(join(base, 'run', 'kafka.child'), `${process.pid} 1 boot\n`);
+    const files = [0, 10, 20, 30].map((offset) => openSync(join(dir, segmentName(offset)), 'w'));
+    renameSync(join(dir, segmentName(0)), join(dir, `${segmentName(0)}.deleted`));
+    rmSync(join(dir, `${segmentName(0)}.deleted`));
+    rmSync(join(dir, segmentName(20)));
+    const output = execFileSync('sh', ['-c', loadRemoteScript('first-segments'), 'sh', base, join(dir, '..')], { encoding: 'utf8' });
+    for (const file of files) closeSync(file);
+    expect([...parseListing(output)]).toEqual([['t-0', { dir, first: 10, deleted: 20, isTrimmed: false }]]);
+  });
+});
