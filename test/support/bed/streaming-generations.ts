@@ -130,13 +130,16 @@ async function writeOffsetsRecord({ bed, stream }: CommitContext, { epoch, day, 
   await stream.kcat.produceFile(SNAPSHOTS, `${epoch} elsewhere ${totals}`, file);
 }
 
+/** The variable runs the incident suites against another release, whose log messages and file formats may differ. */
+const KAFKA_4_VERSION = process.env['FAMS_OPS_TEST_KAFKA'] ?? '4.4.0';
+
 export const KAFKA_4: StreamingGeneration = {
-  name: 'Kafka 4.4.0 and Spark 4.3.0',
-  kafka: { version: '4.4.0', scala: '2.13' },
+  name: `Kafka ${KAFKA_4_VERSION} and Spark 4.3.0`,
+  kafka: { version: KAFKA_4_VERSION, scala: '2.13' },
   spark: '4.3.0',
   jobs: 'spark-4',
   voter: 'controller',
-  settings: { access: 'open', kafka: { version: '4.4.0', heap: '256m' }, controller: { heap: '128m' } },
+  settings: { access: 'open', kafka: { version: KAFKA_4_VERSION, heap: '256m' }, controller: { heap: '128m' } },
   kcat: ['-X', 'message.timeout.ms=60000'],
   entry: (address) => ['--bootstrap-server', `${address}:9092`],
   configure: (topic, settings) => {

@@ -14,6 +14,7 @@ export const TIERS: Readonly<Record<Tier, readonly string[]>> = {
     'cluster/kraft-settings',
     'cluster/pair',
     'cluster/platform-debian-13',
+    'cluster/repairs',
     'cluster/topics',
     // Needs the history of the repository.
     'unit/service-files/fingerprint',
