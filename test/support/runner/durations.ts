@@ -41,6 +41,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/credentials': 900,
   'cluster/credentials-moves': 400,
   'cluster/repairs': 70,
+  'cluster/upgrade-0.8': 500,
   'cluster/removed-user': 300,
   'cluster/retired-access': 500,
   'cluster/demo': 90,

@@ -1,0 +1,48 @@
+// The calculator of fams-ops 0.8.0 keeps its totals when it gets the keys for a real site.
+import { beforeAll, expect, it } from 'vitest';
+import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
+import { LATE_BATCHES } from '../support/bed/fams.js';
+import { hostsWith, STREAMING_ROLES } from '../support/bed/inventory.js';
+import { deployWithRelease, releaseAvailable } from '../support/bed/previous-release.js';
+import { TOPIC, type StreamingGeneration } from '../support/bed/streaming-generations.js';
+import { listed, recount } from '../support/clients/recount.js';
+
+const RELEASE = '59f59ff6';
+
+const options = ({ voter }: StreamingGeneration): ClusterOptions => ({
+  hosts: 1,
+  inventory: {
+    hosts: hostsWith([voter, 'kafka'], [STREAMING_ROLES]),
+    streaming: { producer: { every: '200ms', messages: [20, 40] }, calculator: { top: 200, interval: '2s', cores: 1 } },
+  },
+  deploy: 'nothing',
+  timeout: 600_000,
+  needs: releaseAvailable(RELEASE),
+});
+
+describeGenerations('upgrade from 0.8.0', options, ({ bed, fams, stream }) => {
+  async function launchIn(zone: string): Promise<void> {
+    const calculator = { formats: ['article', 'access-log', 'json'], publish: { port: 8091 }, zone };
+    await fams.writeInventory({ streaming: { producer: { samples: false }, calculator } });
+    await fams.succeedDespite(LATE_BATCHES, 'launch');
+  }
+
+  beforeAll(() => deployWithRelease(RELEASE, bed, fams).then(() => undefined), 600_000);
+
+  it('keeps the totals of the samples', async () => {
+    const { epoch } = await stream.listOf('samples', ({ records }) => records > 0 || 'none');
+    await launchIn('UTC');
+    const document = await stream.caughtUp();
+    const lines = await stream.kcat.consume(TOPIC);
+    expect(document.epoch).toBeGreaterThan(epoch);
+    expect([document.records, document.malformed, listed(document)]).toEqual([lines.length, 0, recount(lines)]);
+  });
+
+  it('counts current records after a change to a zone with an earlier date', async () => {
+    await launchIn('Etc/GMT-12');
+    await launchIn('Etc/GMT+12');
+    await stream.kcat.produce(TOPIC, [JSON.stringify({ page: '/now', clicks: 1e6, time: Date.now() })]);
+    const { day, top } = await stream.caughtUp();
+    expect([day, top[0]?.page]).toEqual([new Date(Date.now() - 12 * 3_600_000).toISOString().slice(0, 10), '/now']);
+  });
+});
