@@ -21,7 +21,8 @@ export async function moveToExt4(bed: Bed, host: number, dir: string): Promise<v
   execFileSync('mkfs.ext4', ['-q', '-m', '0', image, '20g']);
   const device = execFileSync('losetup', ['--find', '--show', image], { encoding: 'utf8' }).trim();
   try {
-    const mount = 'mknod /dev/data b 7 "$2"; mv "$1" "$1.old"; mkdir "$1"; mount /dev/data "$1"; rmdir "$1/lost+found"; cp -a "$1.old/." "$1"';
+    const mount =
+      'mknod /dev/data b 7 "$2"; mv "$1" "$1.old"; mkdir "$1"; mount /dev/data "$1"; rmdir "$1/lost+found"; cp -a "$1.old/." "$1"';
     await asRoot(bed, host, mount, dir, device.replace('/dev/loop', ''));
   } finally {
     execFileSync('losetup', ['--detach', device]);

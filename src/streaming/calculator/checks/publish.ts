@@ -1,7 +1,18 @@
 import { z } from 'zod';
 import { errorMessageOf } from '../../../errors/app-error.js';
 import type { Finding } from '../../../model/check.js';
-import { check, conditional, crit, defineHostDataSource, facts, ok, ops, remedy, restartRemedy, warn } from '../../../model/checks/check.js';
+import {
+  check,
+  conditional,
+  crit,
+  defineHostDataSource,
+  facts,
+  ok,
+  ops,
+  remedy,
+  restartRemedy,
+  warn,
+} from '../../../model/checks/check.js';
 import type { HostName } from '../../../model/cluster.js';
 import { HOT_LIST_JOB } from '../../../model/queries/jobs.js';
 import { tryParseJson } from '../../../util/json.js';

@@ -93,7 +93,6 @@ function requireResettable({ resolved, facts, metadata }: ClusterObservation, ca
   for (const name of [resolved.cluster.streaming.calculator.topic, HOT_LIST_SNAPSHOT_TOPIC]) {
     const topic = metadata.value.topics.find((one) => one.name === name);
     if (topic === undefined) refuse(`topic ${name} does not exist`, 'Run "fams-ops provision".');
-    else if (topic.partitions.some(({ leader }) => leader < 0))
-      refuse(`a partition of ${name} has no leader`, 'Run "fams-ops verify".');
+    else if (topic.partitions.some(({ leader }) => leader < 0)) refuse(`a partition of ${name} has no leader`, 'Run "fams-ops verify".');
   }
 }
