@@ -22,8 +22,12 @@ const options = ({ voter }: StreamingGeneration): ClusterOptions => ({
 
 describeGenerations('upgrade from 0.8.0', options, ({ bed, fams, stream }) => {
   async function launchIn(zone: string): Promise<void> {
-    const calculator = { formats: ['article', 'access-log', 'json'], publish: { port: 8091 }, zone };
-    await fams.writeInventory({ streaming: { producer: { samples: false }, calculator } });
+    await fams.writeInventory({
+      streaming: {
+        producer: { samples: false },
+        calculator: { formats: ['article', 'access-log', 'json'], publish: { port: 8091 }, zone },
+      },
+    });
     await fams.succeedDespite(LATE_BATCHES, 'launch');
   }
 
