@@ -1,4 +1,4 @@
-// What the calculator counts, and where it serves the result.
+// The calculator's settings for record formats, page filters and its HTTP port.
 
 export const RECORD_FORMATS = ['article', 'access-log', 'json'] as const;
 

@@ -1,4 +1,4 @@
-// What takes the space on the disks that are low or have stray replicas. Any other host costs no request.
+// Reads the disk usage of hosts that are low on space or have stray replicas. Any other host costs no request.
 import { loadRemoteScript, requireScriptSuccess } from '../hosts/session/scripts.js';
 import { brokenShellRemedy, defineHostDataSource, facts } from '../model/checks/check.js';
 import { dataDisksOf, isLow, RESERVE_FILE, type DataDisk } from '../model/queries/disks.js';

@@ -1,6 +1,6 @@
 import { sum } from '../../util/collections.js';
 
-/** What became of some records. The reasons are the labels in Skip.java. */
+/** Record counts by outcome. The reasons are the labels in Skip.java. */
 export interface RecordCounts {
   readonly counted: number;
   readonly filtered: Readonly<Record<string, number>>;

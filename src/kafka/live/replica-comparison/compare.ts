@@ -23,7 +23,7 @@ export const partitionsOf = (replicas: readonly PartitionId[]): readonly Partiti
   ...new Map(replicas.map((replica) => [partitionName(replica), replica])).values(),
 ];
 
-/** Of these replicas, returns those whose missing records Kafka would still keep. Throws if that cannot be told. */
+/** Returns the replicas whose missing records are still within the retention. Throws if the retention cannot be read. */
 export type RetentionJudge = (replicas: readonly LateStart[], metadata: ClusterMetadata) => Promise<readonly LateStart[]>;
 
 /** @param unexpiredAmong null on Kafka 0.8, which expires by file times. There, only the files that a broker has open tell of a deletion. */

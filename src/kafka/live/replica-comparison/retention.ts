@@ -10,7 +10,7 @@ import { partitionsOf, type LateStart, type RetentionJudge } from './compare.js'
 const CLOCK_TOLERANCE_MS = 300_000;
 
 export interface RetentionSources extends Pick<KafkaAdmin, 'offsetsForTime'> {
-  /** Of one running broker. */
+  /** The default topic configs of one running broker. */
   readonly topicDefaults: () => Promise<NodeConfig['topicDefaults']>;
   /** The size of a replica on disk. */
   readonly bytesOf: (replica: LateStart) => Promise<number>;

@@ -36,7 +36,7 @@ const previewSchema = z.object({
   top: z.array(z.object({ page: z.string(), clicks: z.number() })),
 });
 
-/** What the calculator makes of the valid lines, by the inventory's rules. */
+/** The counts that the inventory's rules give for the valid lines. */
 export type FeedPreview = Readonly<z.infer<typeof previewSchema>>;
 
 /** Parses the line before the summary; null if the producer was given no rules. */
