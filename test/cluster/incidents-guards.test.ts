@@ -26,7 +26,7 @@ describeGenerations(
       (await fams.run('verify', '--fast', '--only', id)).result.checks.filter((check) => check.id === id && check.status !== 'ok');
     const shell = (host: number, script: string): Promise<string> => faults.run(host, ['sh', '-c', `cd; ${script}`]);
     const deleteFirstSegment = (host: number, topic: string): Promise<string> => shell(host, `rm kafka-logs/${topic}-0/${FIRST_SEGMENT}.*`);
-    const only = (host: number) => ['kafka', '--limit', bed.address(host)] as const;
+    const brokerOn = (host: number) => ['kafka', '--limit', bed.address(host)] as const;
 
     async function expectAllRecords(topic: string, host: number): Promise<void> {
       await expect.poll(() => shell(host, `ls kafka-logs/${topic}-0`), PATIENCE).toContain(`${FIRST_SEGMENT}.log`);
@@ -55,7 +55,7 @@ describeGenerations(
       await deleteFirstSegment(1, 'orders');
       await fams.succeed('replace', bed.address(1), '--replica', 'orders-0');
       await expectAllRecords('orders', 1);
-      await fams.succeed('stop', ...only(3));
+      await fams.succeed('stop', ...brokerOn(3));
       await deleteFirstSegment(3, 'clicks');
       expect((await fams.fail(5, 'RISK_REFUSED', 'start')).todo.join()).toContain('kafka-logs/clicks-0');
       await shell(3, 'rm -r kafka-logs/clicks-0');
@@ -66,7 +66,7 @@ describeGenerations(
     it('restarts no broker on a host whose clock is days ahead', async () => {
       await bed.clock(3, '+8d');
       expect(await problems('host.clock')).toMatchObject([{ status: 'crit', target: bed.address(3) }]);
-      expect((await fams.fail(5, 'RISK_REFUSED', 'restart', ...only(3))).what).toContain('expires records');
+      expect((await fams.fail(5, 'RISK_REFUSED', 'restart', ...brokerOn(3))).what).toContain('expires records');
       await bed.clock(3, '0');
     });
 
@@ -75,7 +75,7 @@ describeGenerations(
       { tags: ['mkfs.ext4'] },
       async () => {
         const dir = '/home/fams/kafka-logs';
-        await fams.succeed('stop', ...only(3));
+        await fams.succeed('stop', ...brokerOn(3));
         await moveToExt4(bed, 3, dir);
         await fams.succeed('start');
         await faults.root(3, ['fsfreeze', '--freeze', dir]);
@@ -84,7 +84,7 @@ describeGenerations(
             expect((await problems('host.disk')).map(({ status, message }) => `${status} ${message}`)).toEqual([
               expect.stringMatching(/^crit .*hangs/),
             ]);
-          expect((await fams.fail(5, 'RISK_REFUSED', 'restart', ...only(3))).what).toContain('hangs');
+          expect((await fams.fail(5, 'RISK_REFUSED', 'restart', ...brokerOn(3))).what).toContain('hangs');
           expect((await faults.commands(3)).filter((command) => command.startsWith('dd '))).toHaveLength(1);
         } finally {
           await faults.root(3, ['fsfreeze', '--unfreeze', dir]);
