@@ -219,7 +219,9 @@ it.each([
   [100, /; files other than Kafka's data take 100 GiB/, false],
 ])('verify offers to delete a topic of %i KiB only if that helps', (kb, message, isOffered) => {
   const { resolved, facts: byHost } = observe({});
-  const usage = new Map([['/', { usedKb: 100 * GIB_KB, kafkaKb: kb, kafkaFiles: 9, kbByTopic: new Map([['t', kb]]) }]]);
+  const usage = new Map([
+    ['/', { usedKb: 100 * GIB_KB, kafkaKb: kb, kafkaFiles: 9, kbByTopic: new Map([['t', kb]]), strayKb: 0, compacted: [] }],
+  ]);
   const evidence = buildCheckEvidence([
     perHostEvidenceEntry(factsSource, new Map([...byHost].map(([name, host]) => [name, read(host)]))),
     perHostEvidenceEntry(diskUsageSource, new Map([['n1', read(usage)]])),

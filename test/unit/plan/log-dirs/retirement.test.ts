@@ -174,7 +174,9 @@ it('points from a filling disk to rebalance only if that makes room', () => {
   const firstStep = (otherFreeKb: number, topicKb: number): string | undefined => {
     const on = (mount: string, freeKb: number): DirFacts => ({ ...own(), disk: { ...DISK, mount, sizeKb: 100e6, freeKb } });
     const { resolved, facts } = observe(['/1', '/2'], { '/1': on('/1', 8e6), '/2': on('/2', otherFreeKb) });
-    const usage = new Map([['/1', { usedKb: 92e6, kafkaKb: topicKb, kafkaFiles: 1, kbByTopic: new Map([['t', topicKb]]) }]]);
+    const usage = new Map([
+      ['/1', { usedKb: 92e6, kafkaKb: topicKb, kafkaFiles: 1, kbByTopic: new Map([['t', topicKb]]), strayKb: 0, compacted: [] }],
+    ]);
     const evidence = buildCheckEvidence([
       perHostEvidenceEntry(factsSource, new Map([...facts].map(([name, host]) => [name, read(host)]))),
       perHostEvidenceEntry(diskUsageSource, new Map([['a', read(usage)]])),

@@ -11,6 +11,8 @@ import java.util.Map;
 
 /** A JSON object: the site's own event, an entry of an access log, or a log shipper's envelope. Jackson comes with Spark. */
 final class JsonRecord {
+  // The Jackson of Spark 1.3 has no builder, which later releases prefer.
+  @SuppressWarnings("deprecation")
   static final JsonFactory FACTORY = new JsonFactory().disable(JsonFactory.Feature.INTERN_FIELD_NAMES);
   /** Stands for an object or an array, which is valid for no field. */
   private static final String NOT_A_SCALAR = "\n";
@@ -34,7 +36,7 @@ final class JsonRecord {
 
   private void readObject(JsonParser parser, String prefix) throws IOException {
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
-      String path = prefix.isEmpty() ? parser.getCurrentName() : prefix + parser.getCurrentName();
+      String path = prefix.isEmpty() ? parser.getText() : prefix + parser.getText();
       JsonToken token = parser.nextToken();
       if (token == JsonToken.START_OBJECT && (path.equals("request") || path.equals("request.headers"))) readObject(parser, path + '.');
       else if (token == JsonToken.START_ARRAY && path.equals("request.headers.User-Agent")) {

@@ -54,7 +54,7 @@ public final class Rules {
     try (JsonParser parser = JsonRecord.FACTORY.createParser(json)) {
       List<String> values = new ArrayList<>();
       for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-        if (token == JsonToken.FIELD_NAME) lists.put(parser.getCurrentName(), values = new ArrayList<>());
+        if (token == JsonToken.FIELD_NAME) lists.put(parser.getText(), values = new ArrayList<>());
         else if (token == JsonToken.VALUE_STRING) values.add(parser.getText());
       }
     } catch (IOException e) {
