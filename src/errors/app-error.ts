@@ -1,4 +1,4 @@
-// The only error class. Every expected failure is an AppError; anything else is a bug (exit code 70).
+// Every expected failure is an AppError; anything else is a bug (exit code 70).
 import { ERROR_CODES, type ErrorCode } from './codes.js';
 import { shortenJavaOutput } from './java-output.js';
 import { formatUsageError } from './usage-text.js';

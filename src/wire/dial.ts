@@ -38,6 +38,8 @@ export function requestFailedError(host: string, problem: string, todo: string, 
   return new AppError('WIRE_FAILED', problem, { where: { host }, todo: [todo], ...(cause !== undefined && { cause }) });
 }
 
+export class RequestTimeoutError extends AppError {}
+
 /** Rejects at the deadline or on abort. This does not cancel `work`; the caller must close the connection. */
 export async function withRequestTimeout<T>(work: Promise<T>, options: RequestOptions, wait: WaitDescription): Promise<T> {
   const { host, deadlineMs, signal } = options;
@@ -48,7 +50,7 @@ export async function withRequestTimeout<T>(work: Promise<T>, options: RequestOp
     const onTimeout = (): void => {
       const remainingMs = wait.remainingMs?.() ?? 0;
       if (remainingMs > 0) timer = setTimeout(onTimeout, remainingMs);
-      else reject(requestFailedError(host, timeoutMessage(), wait.todo));
+      else reject(new RequestTimeoutError('WIRE_FAILED', timeoutMessage(), { where: { host }, todo: [wait.todo] }));
     };
     let timer = setTimeout(onTimeout, deadlineMs);
     whenAborted(signal, onAbort);

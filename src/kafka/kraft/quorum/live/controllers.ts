@@ -10,6 +10,7 @@ import { readFeatures } from '../../admin/features.js';
 import { CONTROLLER_LISTENER } from '../../config/listeners.js';
 import { readQuorum, type Quorum } from '../../admin/quorum.js';
 import { CONTROLLER } from '../../controller-spec.js';
+import { RequestTimeoutError } from '../../../../wire/dial.js';
 
 /** Minimum timeout, enough for a broker that responds immediately. */
 const MIN_TIMEOUT_MS = 1000;
@@ -24,7 +25,7 @@ export interface ControllerReply {
   readonly responded: boolean;
   /** Set until the controller has replayed the metadata log. A release that cannot read the log joins the quorum before it fails. */
   readonly replaying?: true;
-  /** Set if the controller accepted the connection, but did not say in time whether it is active. */
+  /** Set if the controller's port is not closed, but it did not say in time whether it is active. */
   readonly timedOut?: true;
   /** Why the controller did not describe the quorum. */
   readonly reason: string;
@@ -115,20 +116,15 @@ export async function queryController(
   const port = running?.ports[CONTROLLER_LISTENER.port] ?? portOf(instance, CONTROLLER_LISTENER.port);
   const reply = { host, id: running?.id ?? instance.id, reached: context.live.isReachable(host) };
   let state: Pick<ControllerReply, 'responded' | 'replaying'> = { responded: false };
-  let pending: Pick<ControllerReply, 'timedOut'> = {};
   try {
     const quorum = await withNodeConnection(context, host, port, async (controller) => {
       state = { responded: true, replaying: true };
-      pending = { timedOut: true };
-      try {
-        if ((await readFeatures(controller)) !== null) state = { responded: true };
-        return await readQuorum(controller);
-      } finally {
-        pending = {};
-      }
+      if ((await readFeatures(controller)) !== null) state = { responded: true };
+      return readQuorum(controller);
     });
     return { ...reply, ...state, quorum, reason: '' };
   } catch (error) {
-    return { ...reply, ...state, ...pending, quorum: null, reason: errorMessageOf(error) };
+    const timedOut = reply.reached && error instanceof RequestTimeoutError;
+    return { ...reply, ...state, ...(timedOut && { timedOut }), quorum: null, reason: errorMessageOf(error) };
   }
 }

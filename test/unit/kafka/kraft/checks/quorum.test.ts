@@ -202,6 +202,13 @@ describe('a controller that accepts the connection and then times out', () => {
     expect([reply.responded, reply.quorum, reply.timedOut]).toEqual([true, null, timedOut]);
   });
 
+  it('includes one that never finishes the TLS handshake', async () => {
+    const server = await startFakeServer((socket) => socket.resume());
+    onTestFinished(() => server.stop());
+    const context = { resolved, live: { ...live, dial: server.dial }, deadlineMs: 300, access: () => Promise.resolve({ tls: {} }) };
+    expect(await queryController(first, context)).toMatchObject({ responded: false, timedOut: true });
+  });
+
   it('leaves the quorum unknown to the checks', async () => {
     await expect(pollControllersViaLeader(resolved, live, 1000, queriesOf(replies(null)))).rejects.toThrow(UNKNOWN);
   });
