@@ -67,7 +67,7 @@ unread() {
 }
 
 problems='Error processing fetch|Found invalid messages during fetch|as uncleanable|Failed to load metadata from|Error loading transactions'
-problems="$problems|below high watermark|marked as RECOVERING"
+problems="$problems|below high watermark|marked as RECOVERING|recovering segment and rebuilding"
 recoveries='Created log for partition| cleaned log |Starting the log cleaner|Finished loading'
 name='([A-Za-z0-9._-]+-[0-9]+)'
 if [ "$has_events" = yes ] || unread "$@" | grep -aqE "$problems"; then
@@ -86,6 +86,12 @@ if [ "$has_events" = yes ] || unread "$@" | grep -aqE "$problems"; then
     s/.*Log cleaner thread [0-9]+ cleaned log $name .*/cleaned \1/p
     s/.*Starting the log cleaner.*/restarted/p" |
     grep -n '' | sed 's/:/ /' | sort -k 2 -k 1,1nr | uniq -f 1 | sort -n | sed 's/^[0-9]*/logged/'
+  # Kafka cuts a segment whose index it rebuilds at the first bad batch. The next segment's name tells where it should end.
+  unread "$@" | sed -nE 's/.* corresponding to log file (.+\/[0-9]{20}\.log)[ ,].*recovering segment and rebuilding.*/\1/p' | tail -n 500 |
+    while read -r segment; do
+      replica=${segment%/*}
+      printf '%s\n' "$replica"/*.log | grep -FxA 1 "$segment" | sed -nE "2s/.*\/0*([0-9]+)\.log$/logged rebuilt ${replica##*/} \1/p"
+    done
   # Unclean elections of this broker. Without a previous leader, a starting broker is replaying an earlier one.
   if unread "$@" | grep -aE 'marked as RECOVERING|starts at leader epoch' | sed -nE "/RECOVERING/{
     n

@@ -63,6 +63,16 @@ describeGenerations(
       await expectAllRecords('clicks', 3);
     });
 
+    it.runIf(generation === KAFKA_4)('reports the records that Kafka cuts from a segment whose index it rebuilds', async () => {
+      await fams.succeed('stop', ...brokerOn(2));
+      const segment = `kafka-logs/orders-0/${FIRST_SEGMENT}`;
+      await shell(2, `dd if=/dev/zero of=${segment}.log bs=512 seek=600 count=1 conv=notrunc && rm ${segment}.index`);
+      await fams.run('start');
+      await expect.poll(() => problems('kafka.corruption'), PATIENCE).toMatchObject([{ status: 'crit', target: 'orders-0' }]);
+      await fams.succeed('replace', bed.address(2), '--replica', 'orders-0');
+      await expectAllRecords('orders', 2);
+    });
+
     it('restarts no broker on a host whose clock is days ahead', async () => {
       await bed.clock(3, '+8d');
       expect(await problems('host.clock')).toMatchObject([{ status: 'crit', target: bed.address(3) }]);

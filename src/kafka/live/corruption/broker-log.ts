@@ -44,6 +44,8 @@ const CLOSED_BY: ReadonlyMap<string, readonly DamageReport['kind'][]> = new Map(
 function afterEvent(reports: readonly DamageReport[], event: string): readonly DamageReport[] {
   const [word = '', name = '', offset = ''] = event.split(' ');
   if (word === 'restarted') return reports.map((report) => (report.kind === 'uncleanable' ? { ...report, kind: 'retrying' } : report));
+  // The offset of `rebuilt` is the start of the next segment. If the rebuilt one was cut, its last offset is missing.
+  if (word === 'rebuilt') return afterEvent(reports, `suspect ${name} ${Number(offset) - 1}`);
   const open = reports.filter((report) => CLOSED_BY.get(word)?.includes(report.kind) !== true || replicaName(report) !== name);
   const kind = KINDS.find((known) => known === word);
   const partition = parseReplicaName(name);

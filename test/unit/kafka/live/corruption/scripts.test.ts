@@ -58,6 +58,18 @@ describe.each(SHELLS)('in %s', (shell) => {
       expect(readLog().isRecordStale).toBe(false);
     });
 
+    it('suspects the end of each closed segment whose index Kafka has rebuilt', () => {
+      const segments = [0, 200, 400].map((offset) => `data dir/t-0/${String(offset).padStart(20, '0')}.log`);
+      for (const segment of segments) put(segment, '');
+      const causes = [',', ' due to a bad size,', ','];
+      log(
+        ...segments.map(
+          (path, i) => `corresponding to log file ${at(path)}${causes[i] ?? ''} recovering segment and rebuilding index files...`,
+        ),
+      );
+      expect(readAndSave()).toEqual(['suspect t-0 199', 'suspect t-0 399']);
+    });
+
     it('keeps a report through rotations and a restart, until the replica is a new one', () => {
       log(CREATED);
       expect(readAndSave()).toEqual([]);
