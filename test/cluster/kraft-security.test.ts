@@ -78,6 +78,15 @@ users: [{ name: shop, read: [orders] }]
     expect(report?.message).toBe(`accepts clients on ${ADDRESS}:9092 (PLAINTEXT) and ${ADDRESS}:9093 (SASL_SSL)`);
   });
 
+  it('names a client whose logins keep failing, and logs a limited number of them', async () => {
+    const login = `-X security.protocol=SASL_SSL -X ssl.ca.location=${conf('ca.crt')} -X sasl.mechanism=SCRAM-SHA-512`;
+    const attempt = `kcat -L -m 1 -b ${ADDRESS}:9093 ${login} -X sasl.username=shop -X sasl.password=wrong`;
+    await shell(`for i in $(seq 40); do ${attempt} >/dev/null 2>&1 & done; wait`);
+    const [report] = await findings('kafka.logins');
+    expect(report?.message).toMatch(/from 127\.[\d.]+ \(\d+ times: .*invalid credentials/);
+    expect(Number(await shell(`grep -c 'Failed authentication' ${conf('../log/kafka.log')}`))).toBeLessThanOrEqual(30);
+  });
+
   it('reports a manually created user as a note, and lists it when the plaintext listener closes', async () => {
     await addCredential('legacy app', 'SCRAM-SHA-256');
     await tool('acls', `--add --allow-principal 'User:legacy app' --operation Read --operation Describe --group "it's mine"`);

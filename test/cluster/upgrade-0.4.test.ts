@@ -32,17 +32,20 @@ describeGenerations('upgrade from 0.4.0', options, ({ bed, generation, fams, str
     await stream.kcat.produce('orders', RECORDS);
   });
 
-  it('provision restarts only the KRaft controllers, as planned, and keeps all records', async () => {
+  it('provision restarts only the nodes of Kafka 4, as planned, and keeps all records', async () => {
     const pids = async (): Promise<readonly unknown[]> =>
       (await fams.run('status')).result.services
         .filter(({ component }) => ['zookeeper', 'kafka'].includes(component))
         .map(({ host, component, pid }) => [host, component, pid]);
+    const isKraft = generation.voter === 'controller';
     const before = await pids();
     const restarts = (await fams.run('plan')).result.actions.filter(({ kind }) => kind === 'service-restart');
-    expect(restarts.map(({ component }) => component)).toEqual(generation.voter === 'controller' ? HOSTS.map(() => 'controller') : []);
+    expect(restarts.map(({ component }) => component)).toEqual(
+      isKraft ? ['controller', 'kafka'].flatMap((component) => HOSTS.map(() => component)) : [],
+    );
     await fams.succeed('provision');
     expect((await fams.run('provision')).result.changes).toBe(0);
-    expect(await pids()).toEqual(before);
+    if (!isKraft) expect(await pids()).toEqual(before);
     expect((await stream.kcat.consume('orders')).toSorted()).toEqual(RECORDS.toSorted());
   });
 

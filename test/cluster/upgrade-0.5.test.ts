@@ -20,7 +20,7 @@ const options: ClusterOptions = {
   needs: releaseAvailable(RELEASE),
 };
 
-describeGenerations('upgrade from 0.5.0', options, ({ bed, fams }) => {
+describeGenerations('upgrade from 0.5.0', options, ({ bed, generation, fams }) => {
   const services = async () => (await fams.run('status')).result.services.map(({ state, pid, supervisor }) => ({ state, pid, supervisor }));
   const plannedKinds = async (): Promise<readonly string[]> => (await fams.run('plan')).result.actions.map(({ kind }) => kind);
 
@@ -33,12 +33,16 @@ describeGenerations('upgrade from 0.5.0', options, ({ bed, fams }) => {
     await new Fams(bed, 'fams', program).succeedDespite(TWO_BROKERS, 'provision');
   });
 
-  it('provision rewrites the comments and replaces the supervisors, and restarts nothing', async () => {
+  // The brokers of Kafka 4 restart for the timeouts and the log settings of 0.9.0.
+  it('provision rewrites the comments and replaces the supervisors, which restarts nothing', async () => {
+    const kept = generation.voter === 'zookeeper' ? 3 : 1;
     const before = await services();
     expect(before.map(({ supervisor }) => supervisor)).toEqual(['systemd-user', 'systemd-user', 'detached']);
-    expect((await plannedKinds()).filter((kind) => kind.startsWith('service-'))).toEqual(Array(3).fill('service-supervisor'));
-    await fams.succeedDespite(TWO_BROKERS, 'provision');
-    expect([await services(), await plannedKinds()]).toEqual([before, []]);
+    expect((await plannedKinds()).filter((kind) => kind.startsWith('service-'))).toEqual(
+      before.map((_, i) => (i < kept ? 'service-supervisor' : 'service-restart')),
+    );
+    await fams.succeedDespite(TWO_BROKERS, 'provision', ...(kept === 1 ? ['--allow', 'min-isr'] : []));
+    expect([(await services()).slice(0, kept), await plannedKinds()]).toEqual([before.slice(0, kept), []]);
     expect((await bed.user(2, ['cat', CONFIG])).stdout).toContain('# --- Durability');
     expect((await fams.run('verify', '--only', 'host.config,host.service,host.boot')).code).toBe(0);
   });

@@ -55,7 +55,8 @@ describeCluster('upgrade of a pair from 0.6.0', options, ({ bed }) => {
   });
 
   it('replaces the workers, continues from their offsets, and fails back', async () => {
-    for (const { fams } of [west, east]) await fams.succeed('provision');
+    // The only broker of each cluster restarts for the settings of 0.9.0.
+    for (const { fams } of [west, east]) await fams.succeed('provision', '--allow', 'downtime');
     await produce(west);
     await expectEqualLogs(300);
     await waitUntil('a healthy pair', 180_000, async () => (await east.problems()) || true);

@@ -100,11 +100,11 @@ describeCluster('upgrade of connectors and credentials from 0.7.0', options, ({ 
   }, 1_800_000);
   afterAll(() => postgres.remove());
 
-  it('restarts only the worker, needs no variable, and continues from the offsets of the connectors', async () => {
+  it('restarts the brokers and the worker, needs no variable, and continues from the offsets of the connectors', async () => {
     const before = await fams.processes();
     await fams.succeedDespite(MAY_WARN, 'provision');
     const restarted = (await fams.processes()).filter((line) => !before.includes(line));
-    expect(restarted.map((line) => line.split(' ')[1])).toEqual(['connect']);
+    expect(restarted.map((line) => line.split(' ')[1]).toSorted()).toEqual(['connect', 'kafka', 'kafka', 'kafka']);
     await expectEachRowOnce();
     fams.env = SECRETS;
     expect((await fams.succeed('plan')).result.actions).toEqual([]);

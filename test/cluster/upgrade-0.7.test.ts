@@ -51,13 +51,15 @@ describeGenerations('upgrade from 0.7.0', options, ({ bed, generation, fams, fau
     expect(await kafkaProcesses()).toEqual(before);
   });
 
-  it('provision rewrites the start scripts and restarts nothing, also where Java was updated', async () => {
-    const before = await kafkaProcesses();
-    expect(
-      (await fams.run('plan')).result.actions.filter(({ kind }) => !['file', 'disk-reserve', 'service-supervisor'].includes(kind)),
-    ).toEqual([]);
+  // The brokers of Kafka 4 restart for the timeouts and the log settings of 0.9.0.
+  it('provision rewrites the start scripts, which restarts nothing, also where Java was updated', async () => {
+    const isKept = (component?: string | null): boolean => generation.voter === 'zookeeper' || component !== 'kafka';
+    const kept = async (): Promise<readonly string[]> => (await kafkaProcesses()).filter((line) => isKept(line.split(' ')[1]));
+    const before = await kept();
+    const { actions } = (await fams.run('plan')).result;
+    expect(actions.filter(({ kind, component }) => isKept(component) && kind === 'service-restart')).toEqual([]);
     await fams.succeedDespite(PENDING, 'provision');
-    expect([(await fams.run('plan')).result.actions, await kafkaProcesses()]).toEqual([[], before]);
+    expect([(await fams.run('plan')).result.actions, await kept()]).toEqual([[], before]);
     await fams.succeed('restart', generation.voter, 'kafka', '--limit', bed.address(2));
     expect((await fams.succeed('provision')).result.changes).toBe(0);
   });

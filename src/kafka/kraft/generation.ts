@@ -80,6 +80,7 @@ export const kafka4: KafkaGeneration = {
     'kafka.features',
     'kafka.listener-certificate',
     'kafka.log-dirs',
+    'kafka.logins',
     'kafka.throttle',
     'kafka.transactions',
     'kafka.truncation',

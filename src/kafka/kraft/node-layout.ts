@@ -104,7 +104,7 @@ export function kraftNodeLayout(spec: ComponentSpec, instance: Instance, resolve
       ...(own.truststore ? [own.truststore] : []),
       ...exporter.configFiles,
     ],
-    log4j: confFile(`${component}-log4j2.properties`, fillTemplate(readTemplate('kafka/4/log4j2.properties'), { name: component })),
+    log4j: confFile(`${component}-log4j2.properties`, log4jProperties(instance)),
     log4j2: true,
     classPath: [classPathOf(software)],
     software: [software, ...exporter.software],
@@ -125,6 +125,11 @@ export function kraftNodeLayout(spec: ComponentSpec, instance: Instance, resolve
     config: { path: properties.path, started: runningConfigCopyPath(places, component) },
     heaps: [settings.heap],
   };
+}
+
+function log4jProperties({ component }: Instance): string {
+  const common = fillTemplate(readTemplate('kafka/4/log4j2.properties'), { name: component });
+  return component === KAFKA_COMPONENT ? `${common}\n${readTemplate('kafka/4/log4j2-broker.properties')}` : common;
 }
 
 const toolsProperties = (places: HostDirs, resolved: ResolvedInstances): string =>

@@ -54,6 +54,8 @@ describe('withoutComments', () => {
       // That placeholder is empty unless a user has a certificate, which no earlier release allows. The golden files show it.
       const template = readTemplate(path)
         .replace('${moreProtocols}', '')
+        // 0.9.0 restarts the brokers of Kafka 4 once, for these timeouts and for their log of failed logins.
+        .replace('controller.quorum.request.timeout.ms=1000\nbroker.heartbeat.interval.ms=1000\n', '')
         // Another way to name the same Java restarts nothing; see java-home.test.ts.
         .replace('JAVA_HOME=${javaHome} || exit 1\nexport JAVA_HOME\n', '')
         .replace('"$JAVA_HOME/bin/java"', '${java}');

@@ -10,6 +10,7 @@ import { kafkaFeatures } from '../checks/features.js';
 import { kafkaListenerCertificate } from '../checks/listener-certificate.js';
 import { kafkaThrottle } from '../checks/throttle.js';
 import { kafkaClientListener } from '../checks/client-listener.js';
+import { kafkaLogins } from '../checks/logins.js';
 import { kafkaLogDirs } from '../checks/log-dirs.js';
 import { kafkaTransactions } from '../checks/transactions.js';
 import { kafkaUsers } from '../checks/users.js';
@@ -68,6 +69,7 @@ export const createControllerRuntime = (reads: ControllerQueries): ComponentRunt
     kafkaThrottle,
     kafkaUsers,
     kafkaClientListener,
+    kafkaLogins,
     kafkaListenerCertificate,
     kafkaClientCertificates,
     kafkaTransactions,

@@ -1,0 +1,61 @@
+// kafka.logins, from the lines of a broker's log.
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { kafkaLogins } from '../../../../../src/kafka/kraft/checks/logins.js';
+import { failedLoginsSource, parseFailedLogins } from '../../../../../src/kafka/kraft/security/live/failed-logins.js';
+import { buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/model/checks/evidence.js';
+import { evaluateChecks } from '../../../../../src/verify/judge.js';
+import { clusterFor } from '../../../../support/fixtures/facts.js';
+import { FUZZ_SEED } from '../../../../support/fuzz/fuzz-limits.js';
+
+const NOW = '2027-01-01 00:02:00';
+const PASSWORD = 'Authentication failed during authentication due to invalid credentials with SASL mechanism SCRAM-SHA-512';
+const TLS = 'SSL handshake failed';
+
+const lines = (count: number, client: string, reason: string, time = '2026-12-31 23:59:00'): readonly string[] =>
+  Array.from(
+    { length: count },
+    (_, i) =>
+      `${time},123 INFO  Selector [network-thread-0] [SocketServer nodeId=0] Failed authentication with /${client} ` +
+      `(channelId=10.0.0.1:9093-${client}:5000${i}-1-${i}) (${reason})`,
+  );
+
+function reportsOf(log: readonly string[] | null) {
+  const read =
+    log === null ? { ok: false as const, reason: 'unreadable' } : { ok: true as const, value: parseFailedLogins([NOW, ...log].join('\n')) };
+  const evidence = buildCheckEvidence([perHostEvidenceEntry(failedLoginsSource, new Map([['a', read]]))]);
+  return evaluateChecks([kafkaLogins], { evidence, ms: {} }, clusterFor({ kafka: '4.4.0', access: 'closed', hosts: ['a'] }));
+}
+
+describe('kafka.logins', () => {
+  it('names the clients that keep failing, the worst first', () => {
+    const [report] = reportsOf([...lines(5, '10.0.0.8', TLS), ...lines(7, '10.0.0.9', PASSWORD), ...lines(4, '10.0.0.7', PASSWORD)]);
+    expect(report).toMatchObject({ status: 'ok', value: 2 });
+    expect(report?.message).toMatch(/from 10\.0\.0\.9 \(7 times: Authentication failed.*10\.0\.0\.8 \(5 times: SSL/);
+    expect(report?.fix).toMatch(/password.*trusts the cluster's CA/);
+  });
+
+  it.each([
+    ['old failures', lines(9, '10.0.0.9', PASSWORD, '2026-12-31 23:56:00'), 0],
+    ["fams-ops' own handshakes", lines(9, '10.0.0.1', TLS), 0],
+    ["a wrong password on the broker's host", lines(9, '10.0.0.1', PASSWORD), 1],
+  ])('counts %s', (_, log, value) => {
+    expect(reportsOf(log)).toMatchObject([{ status: 'ok', value }]);
+  });
+
+  it('is unknown if the log cannot be read', () => {
+    expect(reportsOf(null).map(({ status }) => status)).toContain('unknown');
+  });
+
+  it('takes the address from Kafka, whatever the reason contains', () => {
+    const forged = fc.string().map((text) => `${text} ${lines(1, '10.0.0.66', TLS).join()}`);
+    fc.assert(
+      fc.property(fc.oneof(fc.string(), forged), (reason) => {
+        expect(parseFailedLogins([NOW, ...lines(1, '10.0.0.9', reason)].join('\n'))).toMatchObject([
+          { client: '10.0.0.9', ageMs: 180_000 },
+        ]);
+      }),
+      { seed: FUZZ_SEED },
+    );
+  });
+});
