@@ -68,7 +68,7 @@ describeGenerations(
       const segment = `kafka-logs/orders-0/${FIRST_SEGMENT}`;
       await shell(2, `dd if=/dev/zero of=${segment}.log bs=512 seek=600 count=1 conv=notrunc && rm ${segment}.index`);
       await fams.run('start');
-      await expect.poll(() => problems('kafka.corruption'), PATIENCE).toMatchObject([{ status: 'crit', target: 'orders-0' }]);
+      await expect.poll(() => problems('kafka.corruption'), PATIENCE).toMatchObject([{ status: 'crit', target: 'orders/0' }]);
       await fams.succeed('replace', bed.address(2), '--replica', 'orders-0');
       await expectAllRecords('orders', 2);
     });

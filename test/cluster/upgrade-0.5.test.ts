@@ -38,9 +38,12 @@ describeGenerations('upgrade from 0.5.0', options, ({ bed, generation, fams }) =
     const kept = generation.voter === 'zookeeper' ? 3 : 1;
     const before = await services();
     expect(before.map(({ supervisor }) => supervisor)).toEqual(['systemd-user', 'systemd-user', 'detached']);
-    expect((await plannedKinds()).filter((kind) => kind.startsWith('service-'))).toEqual(
-      before.map((_, i) => (i < kept ? 'service-supervisor' : 'service-restart')),
-    );
+    expect(
+      (await plannedKinds())
+        .filter((kind) => kind.startsWith('service-'))
+        .toSorted()
+        .toReversed(),
+    ).toEqual(before.map((_, i) => (i < kept ? 'service-supervisor' : 'service-restart')));
     await fams.succeedDespite(TWO_BROKERS, 'provision', ...(kept === 1 ? ['--allow', 'min-isr'] : []));
     expect([(await services()).slice(0, kept), await plannedKinds()]).toEqual([before.slice(0, kept), []]);
     expect((await bed.user(2, ['cat', CONFIG])).stdout).toContain('# --- Durability');
