@@ -12,6 +12,7 @@ import { reportSchemaIssue, flattenUnionIssue, type SchemaIssue } from './text/e
 import { inventoryJsonSchema, type JsonSchema } from './schema/json-schema.js';
 import { formatKeyPath, valueAtKeyPath } from './text/path.js';
 import { InventoryProblemCollector } from './text/problems.js';
+import { parseWithQuotedNumbers } from './text/quoted-numbers.js';
 import { repairInventory } from './text/repair.js';
 import { checkConfigSections } from './rules/config.js';
 import { checkDirectoryOverlap } from './rules/directories.js';
@@ -67,7 +68,7 @@ function omissionIn(source: YamlSource, file: string, options: ParseOptions): Om
   const schema = inventorySchema(options.specs);
   const migrated = migrateDeprecatedKeys(source, options.specs, new InventoryProblemCollector(source, file));
   for (const { line, value } of completionsOf(migrated)) {
-    if (!schema.safeParse(value).success) continue;
+    if (!parseWithQuotedNumbers(schema, value).parsed.success) continue;
     const problems = new InventoryProblemCollector(source, file);
     const cluster = validate(source, problems, { ...options, file, defaults: 'all' }, value);
     if (cluster !== undefined && problems.list('error').length === 0)
@@ -108,8 +109,7 @@ function validate(
 ): Cluster | undefined {
   const { specs } = options;
   const schema = inventorySchema(specs);
-  const value = completed ?? migrateDeprecatedKeys(source, specs, problems);
-  const parsed = schema.safeParse(value);
+  const { value, parsed } = parseWithQuotedNumbers(schema, completed ?? migrateDeprecatedKeys(source, specs, problems));
   const issues = (parsed.error?.issues ?? []).flatMap(flattenUnionIssue).filter(isNotRedundant);
   // The YAML parser has already reported values that are missing because of an undefined alias.
   const isReported = ({ path }: SchemaIssue): boolean =>

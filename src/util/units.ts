@@ -4,14 +4,56 @@
 export const HOUR_MS = 3_600_000;
 export const DAY_MS = 24 * HOUR_MS;
 
-const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, min: 60_000, h: HOUR_MS, d: DAY_MS, w: 7 * DAY_MS };
+/** From the longest to the shortest. Months and years have no fixed length. */
+const DURATION_UNITS: readonly (readonly [names: RegExp, ms: number])[] = [
+  [/^(?:w|weeks?)$/i, 7 * DAY_MS],
+  [/^(?:d|days?)$/i, DAY_MS],
+  [/^(?:h|hrs?|hours?)$/i, HOUR_MS],
+  // `M` means months in many tools.
+  [/^(?!M$)(?:[mM]|[mM](?:ins?|inutes?|INS?|INUTES?))$/, 60_000],
+  [/^(?:s|secs?|seconds?)$/i, 1000],
+  [/^(?:ms|millis|milliseconds?)$/i, 1],
+];
 
-export const DURATION_PATTERN = `^([0-9]{1,9})(${Object.keys(UNIT_MS).join('|')})$`;
+const COUNT = String.raw`\d{1,19}(?:\.\d{1,9})?`;
+const ISO_DURATION = new RegExp(`^P(?:(${COUNT})W)?(?:(${COUNT})D)?(?:T(?=\\d)(?:(${COUNT})H)?(?:(${COUNT})M)?(?:(${COUNT})S)?)?$`);
+const DURATION_PART = new RegExp(`(${COUNT}) ?([A-Za-z]{1,12})(?: (?=\\d))?`, 'gy');
 
-/** Converts `500ms`, `5s`, `2m` or `2min`, `1h`, `3d` or `1w`. */
+/** An approximation for editors. */
+export const DURATION_PATTERN = '^(P|[0-9])[0-9A-Za-z ._]*$';
+
+/** Turns `604_800_000` into `604800000`. Only groups of three count, so that a slip such as `60_00` stays an error. */
+export const withoutDigitSeparators = (text: string): string =>
+  text.replace(/^-?[1-9]\d{0,2}(?:_\d{3}){1,6}(?![\d_])/, (digits) => digits.replaceAll('_', ''));
+
+export interface DurationPart {
+  /** Decimal digits, possibly with a fraction. */
+  readonly count: string;
+  readonly unitMs: number;
+}
+
+/** Splits `500ms`, `7 days`, `1d12h` or ISO 8601's `P7D`. Empty if the text is no duration. */
+export function durationPartsOf(written: string): readonly DurationPart[] {
+  const text = withoutDigitSeparators(written);
+  const iso: readonly (string | undefined)[] | null = ISO_DURATION.exec(text);
+  if (iso !== null)
+    return DURATION_UNITS.flatMap(([, unitMs], i) => {
+      const count = iso[i + 1];
+      return count === undefined ? [] : [{ count, unitMs }];
+    });
+  const matches = [...text.matchAll(DURATION_PART)];
+  const parts = matches.map(([, count = '', unit = '']) => ({
+    count,
+    unitMs: DURATION_UNITS.find(([names]) => names.test(unit))?.[1] ?? NaN,
+  }));
+  // The units must get shorter, so the `m` of `1m2d` is never taken for minutes.
+  const isOrdered = parts.every(({ unitMs }, i) => unitMs < (parts[i - 1]?.unitMs ?? Infinity));
+  return isOrdered && matches.map(([part]) => part).join('') === text ? parts : [];
+}
+
 export function parseDurationMs(text: string): number {
-  const [, count, unit = ''] = new RegExp(DURATION_PATTERN).exec(text) ?? [];
-  return Number(count) * (UNIT_MS[unit] ?? NaN);
+  const parts = durationPartsOf(text);
+  return parts.length === 0 ? NaN : Math.round(parts.reduce((ms, { count, unitMs }) => ms + Number(count) * unitMs, 0));
 }
 
 /** Converts `500kB`, `1.5 GB`, `5MiB` or a number of bytes. Case does not matter. */

@@ -14,7 +14,7 @@ interface Edit {
   readonly text: string;
 }
 
-/** @returns null if no host has that name or address */
+/** @returns null if no host has that name or address, or if its entry cannot be edited on its own */
 export function changeHostAddress(text: string, { from, to, ids }: AddressChange): string | null {
   const hosts = parseDocument(text).get('hosts');
   if (!isSeq(hosts)) return null;
@@ -23,8 +23,10 @@ export function changeHostAddress(text: string, { from, to, ids }: AddressChange
       const pairs = Object.entries({ address: to, ...ids }).map(([key, value]) => `${key}: ${value}`);
       return applyEdits(text, [replaceNode(entry, `{ ${pairs.join(', ')} }`)]);
     }
-    if (isMap(entry) && ['name', 'address'].some((key) => textOf(entry, key) === from))
-      return applyEdits(text, mappingEdits(text, entry, { from, to, ids }));
+    if (!isMap(entry) || !['name', 'address'].some((key) => textOf(entry, key) === from)) continue;
+    // Other hosts may merge an anchored entry, and would get its ids too.
+    const edits = entry.anchor === undefined ? mappingEdits(text, entry, { from, to, ids }) : [];
+    return edits.length === 0 ? null : applyEdits(text, edits);
   }
   return null;
 }

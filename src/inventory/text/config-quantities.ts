@@ -1,7 +1,7 @@
 // Converts a config value with a unit, such as `30d` or `50GB`, to the plain number that Kafka reads.
 import type { ConfigKey } from '../../model/component.js';
 import { configUnitOf, hasUnlimitedValue, type ConfigUnit } from '../../model/queries/config-units.js';
-import { parseBytes, parseDurationMs } from '../../util/units.js';
+import { durationPartsOf, parseBytes, parseDurationMs, withoutDigitSeparators } from '../../util/units.js';
 import type { FieldValidationError } from '../schema/fields.js';
 
 /** `text` is what Kafka gets: the number, or the value as written if it has no unit or a `fault`. */
@@ -26,32 +26,55 @@ const EXAMPLES: Readonly<Record<ConfigUnit['measures'], string>> = {
 const LONG_PERIOD = /retention|compaction|expir|lifetime|timestamp|\broll\.|\bsegment\.ms$/;
 
 /** Only a key that is known to be a number is converted; a plugin may give its own meaning to any other. */
-export function convertConfigValue(key: string, text: string, kind: ConfigKey | undefined): ConvertedValue {
+export function convertConfigValue(key: string, written: string, kind: ConfigKey | undefined): ConvertedValue {
+  if (kind === undefined || !['int', 'long', 'double'].includes(kind.type)) return { text: written };
+  const text = withoutDigitSeparators(written);
   const unit = configUnitOf(key);
-  if (unit === undefined || kind === undefined || !['int', 'long', 'double'].includes(kind.type)) return { text };
   // Other notations for numbers, such as 1e3 and 0x1f, have their own messages.
-  if (!Number.isNaN(Number(text))) return { text };
+  if (unit === undefined || !Number.isNaN(Number(text))) return { text };
+  const converted = unit.measures === 'duration' ? convertDuration(key, text, unit) : convertSize(text, unit);
+  return typeof converted === 'bigint'
+    ? { text: String(converted) }
+    : { text: written, fault: converted ?? invalidQuantity(key, unit, kind) };
+}
+
+/** Undefined for text that is no quantity at all. */
+type Conversion = bigint | FieldValidationError | undefined;
+
+function quantityOf(text: string): Quantity | undefined {
   const [, count, suffix] = /^(\d{1,19}(?:\.\d{1,9})?) ?([A-Za-z/]{1,12})$/.exec(text) ?? [];
-  if (count === undefined || suffix === undefined) return { text, fault: invalidQuantity(key, unit, kind) };
-  const quantity = { count, suffix: unit.measures === 'rate' ? suffix.replace(/\/s$/i, '') : suffix };
-  const fault = unit.measures === 'duration' ? durationUnitFault(key, quantity) : sizeUnitFault(quantity);
-  if (fault !== undefined) return { text, fault };
-  const factor = unit.measures === 'duration' ? durationFactor(quantity.suffix) : sizeFactor(quantity.suffix);
-  if (Number.isNaN(factor)) return { text, fault: invalidQuantity(key, unit, kind) };
-  const number = scale(count, factor, unit);
-  return number === null ? { text, fault: fractionFault(unit) } : { text: String(number) };
+  return count === undefined || suffix === undefined ? undefined : { count, suffix };
 }
 
 const durationFactor = (suffix: string): number => parseDurationMs(`1${suffix}`);
 const sizeFactor = (suffix: string): number => parseBytes(`1${suffix}`);
 
-/** Exact, because a long has more digits than a JavaScript number. A size is rounded to bytes; a duration must be whole, or is null. */
-function scale(count: string, factor: number, unit: ConfigUnit): bigint | null {
+const BILLION = 10n ** 9n;
+
+/** Exact, because a long has more digits than a JavaScript number. */
+function billionthsOf(count: string, factor: number): bigint {
   const [whole = '', fraction = ''] = count.split('.');
-  const numerator = BigInt(whole + fraction) * BigInt(factor);
-  const denominator = 10n ** BigInt(fraction.length) * BigInt(unit.factor);
-  if (unit.measures !== 'duration') return (numerator + denominator / 2n) / denominator;
-  return numerator % denominator === 0n ? numerator / denominator : null;
+  return BigInt(whole + fraction.padEnd(9, '0')) * BigInt(factor);
+}
+
+function convertDuration(key: string, text: string, unit: ConfigUnit): Conversion {
+  if (/^P[^T]*[YM]|\d ?(?:mo|months?|y|yrs?|years?)$/i.test(text))
+    return { message: 'counts months or years, whose length varies', hint: 'Use days, such as 30d or 365d.' };
+  const quantity = quantityOf(text);
+  const fault = quantity && durationUnitFault(key, quantity);
+  const parts = durationPartsOf(text);
+  if (fault !== undefined || parts.length === 0) return fault;
+  const total = parts.reduce((sum, { count, unitMs }) => sum + billionthsOf(count, unitMs), 0n);
+  const step = BILLION * BigInt(unit.factor);
+  return total % step === 0n ? total / step : fractionFault(unit);
+}
+
+/** Rounds to bytes. */
+function convertSize(text: string, { measures }: ConfigUnit): Conversion {
+  const quantity = quantityOf(measures === 'rate' ? text.replace(/\/s$/i, '') : text);
+  if (quantity === undefined) return undefined;
+  const factor = sizeFactor(quantity.suffix);
+  return sizeUnitFault(quantity) ?? (Number.isNaN(factor) ? undefined : (billionthsOf(quantity.count, factor) + BILLION / 2n) / BILLION);
 }
 
 function durationUnitFault(key: string, { count, suffix }: Quantity): FieldValidationError | undefined {

@@ -43,7 +43,8 @@ function hintForKey(path: KeyPath, key: string, { specs, schema }: IssueContext)
   const table = specs.find((spec) => spec.section.key === path.at(-1))?.keys;
   if (table?.owned[key] !== undefined) return `This config cannot be set in the inventory: ${table.owned[key]}.`;
   if (table?.known[key] !== undefined) return `This is a config for ${table.of}. Move it under config:.`;
-  if (key === '<<') return 'YAML 1.2 has no merge key. Repeat the keys, or move shared settings to the top level.';
+  if (key === '<<') return 'Write a merge key without quotes.';
+  if (key.startsWith('x-')) return 'A key that holds anchors must be at the top level.';
   const validKeys = validKeysAt(schema(), path);
   const guess = nearestName(key, validKeys);
   return guess === undefined ? `Valid keys: ${validKeys.join(', ')}.` : `Did you mean "${guess}"?`;
@@ -116,7 +117,6 @@ function hintOf({ params }: z.core.$ZodIssueCustom): { readonly hint?: string } 
 }
 
 function hintForShape(path: KeyPath): { readonly hint?: string } {
-  if (path.at(-1) === '<<') return { hint: 'Merge keys are not supported. Use an alias for the whole mapping, or repeat its keys.' };
   if (path.includes('config')) return { hint: 'Write a dotted key on one line: "log.retention.hours: 168".' };
   return path.at(-1) === 'describe' ? { hint: 'Use true, or describe: { topics: [NAME], groups: [NAME], cluster: true }.' } : {};
 }
@@ -127,7 +127,7 @@ function wrongType(expected: string, value: unknown, rawText: string | undefined
     return { message: `must be ${wanted}, not ${formatYamlKey(rawText ?? String(value))}`, hint: 'Use a finite number.' };
   if (expected === 'string' && rawText !== undefined) return unquotedScalarFault(value, rawText);
   if ((expected === 'number' || expected === 'int') && typeof value === 'string')
-    return { message: `must be ${wanted}, not a string`, ...(/^-?\d{1,15}$/.test(value) && { hint: `Write ${value} without quotes.` }) };
+    return { message: `must be ${wanted}, not a string`, ...(/^0\d{1,14}$/.test(value) && { hint: 'Remove the leading zeros.' }) };
   if (expected === 'array' && typeof value === 'string')
     return { message: 'must be a list, not a string', hint: 'Use brackets and commas: [A, B].' };
   if (expected === 'int' && typeof value === 'number') return { message: 'must be an integer' };

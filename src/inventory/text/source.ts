@@ -12,12 +12,13 @@ import {
   type CST,
   type Document,
   type ErrorCode,
+  type Pair,
   type ParsedNode,
 } from 'yaml';
 import type { TextPosition } from '../../model/cluster.js';
 import { replaceUnicodeLookalikes } from './lookalikes.js';
 import type { KeyPath } from './path.js';
-import { yamlToPlainValues, type YamlSyntaxProblem } from './yaml-values.js';
+import { isMergeKey, yamlToPlainValues, type YamlSyntaxProblem } from './yaml-values.js';
 
 /** Inventories are small; a larger file is almost certainly something else. */
 export const MAX_INVENTORY_BYTES = 1024 * 1024;
@@ -61,9 +62,7 @@ export class YamlSource {
   }
 
   keyOffsetOf(path: KeyPath): number {
-    const parent = this.resolveAlias(this.node(path.slice(0, -1)));
-    if (!isMap(parent)) return this.offsetOf(path);
-    const key = parent.items.find((item) => keyText(item.key) === String(path.at(-1)))?.key;
+    const key = this.pairIn(this.node(path.slice(0, -1)), String(path.at(-1)))?.key;
     return isScalar(key) ? key.range[0] : this.offsetOf(path);
   }
 
@@ -82,11 +81,27 @@ export class YamlSource {
     let node: ParsedNode | null | undefined = this.root;
     for (const part of path) {
       const inside = this.resolveAlias(node);
-      if (isMap<ParsedNode, ParsedNode | null>(inside)) node = inside.items.find((item) => keyText(item.key) === String(part))?.value;
+      if (isMap(inside)) node = this.pairIn(inside, String(part))?.value;
       else if (isSeq<ParsedNode>(inside)) node = inside.items[Number(part)];
       else return undefined;
     }
     return node ?? undefined;
+  }
+
+  /** Follows merge keys. `seen` ends a cycle of them, and keeps a mapping that is merged many times from being searched again. */
+  private pairIn(
+    node: ParsedNode | null | undefined,
+    name: string,
+    seen = new Set<unknown>(),
+  ): Pair<ParsedNode, ParsedNode | null> | undefined {
+    const mapping = this.resolveAlias(node);
+    if (!isMap<ParsedNode, ParsedNode | null>(mapping) || seen.has(mapping)) return undefined;
+    seen.add(mapping);
+    let pair = mapping.items.find(({ key }) => keyText(key) === name);
+    if (pair !== undefined) return pair;
+    const merged = this.resolveAlias(mapping.items.find(({ key }) => isMergeKey(key))?.value);
+    for (const other of isSeq<ParsedNode>(merged) ? merged.items : [merged]) pair ??= this.pairIn(other, name, seen);
+    return pair;
   }
 
   private resolveAlias(node: ParsedNode | null | undefined): ParsedNode | null | undefined {

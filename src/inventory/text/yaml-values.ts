@@ -2,6 +2,7 @@
 import { isAlias, isMap, isScalar, type ParsedNode } from 'yaml';
 import type { TextPosition } from '../../model/cluster.js';
 import type { KeyPath } from './path.js';
+import { isObject } from '../../util/json.js';
 
 /** A problem at the YAML level, found before schema validation. */
 export interface YamlSyntaxProblem {
@@ -25,8 +26,13 @@ interface PlainValues {
 export function yamlToPlainValues(root: ParsedNode | null): PlainValues {
   const walker = new NodeWalker();
   const value = walker.value(root, []);
-  return { value, faults: walker.faults, targets: walker.targets };
+  // As in Docker Compose, a top-level `x-` key only holds anchors.
+  const own = isObject(value) ? Object.fromEntries(Object.entries(value).filter(([key]) => !key.startsWith('x-'))) : value;
+  return { value: own, faults: walker.faults, targets: walker.targets };
 }
+
+/** A quoted `<<` is an ordinary key. */
+export const isMergeKey = (key: unknown): boolean => isScalar(key) && key.value === '<<' && key.type === 'PLAIN';
 
 class NodeWalker {
   readonly faults: YamlSyntaxProblem[] = [];
@@ -55,19 +61,35 @@ class NodeWalker {
 
   private mapping(items: readonly { readonly key: ParsedNode; readonly value: ParsedNode | null }[], path: KeyPath): object {
     const entries = new Map<string, unknown>();
+    let merged: readonly object[] | undefined;
     for (const { key, value } of items) {
       const name = isScalar(key) ? String(key.value) : '';
       const at = [...path, name];
-      if (entries.has(name)) this.fault(key, at, 'duplicate key', 'Remove the duplicate.');
+      if (isMergeKey(key) && merged !== undefined)
+        this.fault(key, at, 'duplicate key', 'Merge several mappings with one key: "<<: [*a, *b]".');
+      else if (isMergeKey(key)) merged = this.mergedMappings(value ?? key, at);
+      else if (entries.has(name)) this.fault(key, at, 'duplicate key', 'Remove the duplicate.');
       // Assigning `__proto__` would set the prototype instead of a property.
       else if (name === '__proto__') this.fault(key, at, 'unknown key');
       else entries.set(name, this.value(value, at));
     }
+    for (const [name, value] of (merged ?? []).flatMap((mapping) => Object.entries(mapping)))
+      if (!entries.has(name)) entries.set(name, value);
     return Object.fromEntries(entries);
   }
 
+  /** The mapping's own keys win, and then the first of these that has a key. */
+  private mergedMappings(node: ParsedNode, path: KeyPath): readonly object[] {
+    // An alias that has no value is already reported.
+    const values = [this.value(node, path)].flat().filter((value) => value !== undefined);
+    if (!values.every(isObject))
+      this.fault(node, path, 'must be a mapping or a list of mappings', 'Use the alias of a mapping: "<<: *defaults".');
+    return values.filter(isObject);
+  }
+
   private alias(node: ParsedNode & { readonly source: string }, path: KeyPath): unknown {
-    const target = this.anchors.get(node.source);
+    // An alias within an aliased value keeps its target, even if the anchor has been redefined since.
+    const target = this.targets.get(node) ?? this.anchors.get(node.source);
     if (target === undefined || this.ancestors.has(target)) {
       const [message, hint] = target
         ? ['this alias refers to a value that contains it', 'Replace the alias with a value.']
