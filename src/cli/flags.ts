@@ -65,6 +65,24 @@ export const topicPatternsFlag = Flags.string({
 
 export const excludedTopicsFlag = Flags.string({ ...commaSeparated, helpValue: 'PATTERN,', summary: 'Leave these topics out.' });
 
+/** The flags that name a cluster which fams-ops does not manage. */
+export const externalClusterFlags = (purpose: string) => ({
+  'bootstrap-server': Flags.string({
+    helpValue: 'HOST:PORT',
+    summary: `${purpose} (Kafka 0.8.2, or 2.1 and later).`,
+  }),
+  'command-config': Flags.string({
+    helpValue: 'FILE',
+    dependsOn: ['bootstrap-server'],
+    summary: 'Java client properties for TLS and SASL.',
+  }),
+  zookeeper: Flags.string({
+    helpValue: 'HOST:PORT',
+    dependsOn: ['bootstrap-server'],
+    summary: 'ZooKeeper of a Kafka 0.8 cluster, for its groups and topic configs.',
+  }),
+});
+
 /** Variant of --allow for the commands whose only risk is a backup with lost files. */
 export const allowLostFilesFlag = (summary: string) =>
   Flags.string({ multiple: true, multipleNonGreedy: true, options: ['data-loss'], helpValue: 'data-loss', summary });

@@ -1,6 +1,6 @@
 import { Args, Flags } from '@oclif/core';
 import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
-import { allowLostFilesFlag, excludedTopicsFlag, topicPatternsFlag } from '../cli/flags.js';
+import { allowLostFilesFlag, excludedTopicsFlag, externalClusterFlags, topicPatternsFlag } from '../cli/flags.js';
 import type { BackupOptions } from '../backup/flows/backup.js';
 import type { BackupResult } from '../backup/flows/backup/summary.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
@@ -32,20 +32,7 @@ export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
       summary: 'First verify all checksums if that was last done this long ago, such as 7d, and fetch damaged files again.',
     }),
     allow: allowLostFilesFlag('Accept the loss of files that cannot be fetched again.'),
-    'bootstrap-server': Flags.string({
-      helpValue: 'HOST:PORT',
-      summary: 'Read this cluster instead of the one in the inventory (Kafka 0.8.2, or 2.1 and later).',
-    }),
-    'command-config': Flags.string({
-      helpValue: 'FILE',
-      dependsOn: ['bootstrap-server'],
-      summary: 'Java client properties for TLS and SASL.',
-    }),
-    zookeeper: Flags.string({
-      helpValue: 'HOST:PORT',
-      dependsOn: ['bootstrap-server'],
-      summary: 'ZooKeeper of a Kafka 0.8 cluster, for its groups and topic configs.',
-    }),
+    ...externalClusterFlags('Read this cluster instead of the one in the inventory'),
     'metrics-file': Flags.string({ helpValue: 'FILE', summary: 'After a complete backup, write its time to this file for Prometheus.' }),
   };
 

@@ -4,14 +4,38 @@ import { dirname, join } from 'node:path';
 import { hasErrorCode, AppError } from '../errors/app-error.js';
 import { quoteShellArg } from '../errors/shell-quote.js';
 import { resolveKafkaVersion } from '../kafka/index.js';
-import { renderStarterInventory } from '../inventory/init.js';
+import type { Difference } from '../inventory/adopt/survey.js';
+import { renderStarterInventory, type AdoptedSections } from '../inventory/init.js';
+import { MAX_INVENTORY_BYTES } from '../inventory/text/source.js';
 import { writeFileAtomically } from '../util/atomic-write.js';
 import { packageFileUrl } from '../util/package-files.js';
 import { successOutcome, type Outcome } from '../run/options.js';
 
 export interface InitResult {
   readonly path: string;
+  /** Only with --bootstrap-server. */
+  readonly source?: {
+    readonly bootstrapServer: string;
+    /** How many were declared. */
+    readonly topics: number;
+    readonly users: number;
+    readonly isComplete: boolean;
+    readonly differences: readonly Difference[];
+  };
 }
+
+export interface InitSettings {
+  readonly name: string;
+  readonly streaming?: boolean | undefined;
+  readonly kafka?: string | undefined;
+}
+
+export const cannotCreateError = (file: string, alreadyExists: boolean, cause?: unknown): AppError =>
+  new AppError('USAGE', alreadyExists ? 'The file already exists and was not overwritten.' : 'Cannot create the inventory file.', {
+    where: { file },
+    todo: ['Choose another path with -i FILE, or remove the existing file first.'],
+    cause,
+  });
 
 /** Copied beside the inventory, because the path of the package differs on every machine that checks the inventory out. */
 const SCHEMA_COPY = 'fams-ops.schema.json';
@@ -20,7 +44,8 @@ const SCHEMA_COPY = 'fams-ops.schema.json';
 export async function init(
   addresses: readonly string[],
   path: string,
-  { name, kafka, streaming = true }: { readonly name: string; readonly streaming?: boolean; readonly kafka?: string | undefined },
+  { name, kafka, streaming = true }: InitSettings,
+  adopted?: AdoptedSections,
 ): Promise<Outcome<InitResult>> {
   await rejectFileArguments(addresses);
   const text = renderStarterInventory(addresses, {
@@ -28,15 +53,14 @@ export async function init(
     streaming,
     schema: SCHEMA_COPY,
     ...(kafka !== undefined && { kafka: resolveKafkaVersion(kafka) }),
+    ...(adopted && { adopted }),
   });
-  const file = await createNewFile(path).catch((cause: unknown) => {
-    const alreadyExists = hasErrorCode(cause, 'EEXIST');
-    const problem = alreadyExists ? 'The file already exists and was not overwritten.' : 'Cannot create the inventory file.';
-    throw new AppError('USAGE', problem, {
-      where: { file: path },
-      todo: ['Choose another path with -i FILE, or remove the existing file first.'],
-      cause,
+  if (Buffer.byteLength(text) > MAX_INVENTORY_BYTES)
+    throw new AppError('USAGE', 'The inventory would exceed its limit of 1 MiB.', {
+      todo: ['Select fewer topics with --topics or --exclude.'],
     });
+  const file = await createNewFile(path).catch((cause: unknown) => {
+    throw cannotCreateError(path, hasErrorCode(cause, 'EEXIST'), cause);
   });
   try {
     await file.writeFile(text);

@@ -16,11 +16,22 @@ interface InitOptions {
   readonly kafka?: string;
   /** False leaves out Spark and the example topic. */
   readonly streaming?: boolean;
+  readonly adopted?: AdoptedSections;
+}
+
+/** The lines that describe an existing cluster, in place of the examples. */
+export interface AdoptedSections {
+  readonly comment: readonly string[];
+  /** The entries of `kafka.config`, not indented. */
+  readonly brokerConfig: readonly string[];
+  /** The items of `topics`. */
+  readonly topics: readonly string[];
+  readonly users: readonly string[];
 }
 
 /** Takes one `[user@]host[:port]` per host. @throws AppError USAGE for an invalid or duplicate address */
 export function renderStarterInventory(addresses: readonly string[], options: InitOptions): string {
-  const { name, kafka = INVENTORY_DEFAULTS.kafka.version, streaming = true } = options;
+  const { name, kafka = INVENTORY_DEFAULTS.kafka.version, streaming = true, adopted } = options;
   assertValidCliArg(validateClusterName, name, 'cluster name');
   const targets = parseSshTargets(addresses);
   const specs = componentSpecsFor({ kafka: { version: kafka } }).filter(
@@ -28,16 +39,18 @@ export function renderStarterInventory(addresses: readonly string[], options: In
   );
   const sections =
     quorumComponent(specs) === 'controller'
-      ? kraftSectionLines(kafka, name, streaming ? INVENTORY_DEFAULTS.topics[0].name : 'orders')
+      ? [...kraftSectionLines(kafka, name, adopted?.brokerConfig), ...(adopted === undefined ? exampleUserLines(streaming) : [])]
       : zkSectionLines(specs);
   const hosts = hostLines(targets, specs);
   return [
     ...headerLines(options),
+    ...(adopted === undefined || adopted.comment.length === 0 ? [] : [...adopted.comment, '']),
     ...sshLines(targets),
     ...hosts,
     ...sections,
     ...METRICS_LINES,
-    ...(streaming ? topicLines(targets.length) : KAFKA_ONLY_LINES),
+    ...(streaming ? topicLines(targets.length) : [...KAFKA_ONLY_LINES, ...ownTopicsHeading(adopted)]),
+    ...(adopted === undefined ? [] : [...adopted.topics, '', ...adopted.users]),
     '',
   ].join('\n');
 }
@@ -118,29 +131,42 @@ const KAFKA_ONLY_LINES: readonly string[] = [
   'streaming: false',
   '',
   '# Topics that fams-ops creates and manages. The partition count can be increased later, but never decreased.',
-  '# topics:',
-  '#   - { name: orders, partitions: 12, config: { retention.ms: 7d } }',
 ];
 
+const ownTopicsHeading = (adopted: AdoptedSections | undefined): readonly string[] =>
+  adopted !== undefined && adopted.topics.length > 0
+    ? ['topics:']
+    : ['# topics:', '#   - { name: orders, partitions: 12, config: { retention.ms: 7d } }'];
+
 /** A cluster with its own name gets its own data directories, so that it can share hosts with another one. */
-const kraftSectionLines = (version: string, name: string, topic: string): readonly string[] => [
+const kraftSectionLines = (version: string, name: string, defaults: readonly string[] = []): readonly string[] => [
   '# Service settings. Put Kafka properties under config:.',
   'kafka:',
   `  version: ${version}`,
   `  # ${HEAP_ADVICE}`,
   '  # heap: 512m',
   '  # ports: { broker: 9092, secure: 9093, internal: 9094 }',
-  ...(name === 'fams'
+  ...(name === 'fams' && defaults.length === 0
     ? ['  # config: { log.retention.hours: 7d }', '# controller:', '#   heap: 256m']
-    : ['  config:', `    log.dirs: <home>/kafka-logs-${name}`, '    # log.retention.hours: 7d']),
-  '',
-  '# Applications connect with TLS and SASL/SCRAM and get the ACLs listed here. Get a password with "fams-ops client-config --user NAME".',
-  '# users:',
-  `#   - { name: shop, write: [${topic}], quota: { produce: 5MB } }`,
-  `#   - { name: report, read: [${topic}] }`,
-  '#   - { name: lag-exporter, describe: true }',
+    : [
+        '  config:',
+        ...(name === 'fams' ? [] : [`    log.dirs: <home>/kafka-logs-${name}`]),
+        ...indent(indent(defaults.length === 0 ? ['# log.retention.hours: 7d'] : ["# The old brokers' defaults for topics.", ...defaults])),
+      ]),
   '',
 ];
+
+function exampleUserLines(streaming: boolean): readonly string[] {
+  const topic = streaming ? INVENTORY_DEFAULTS.topics[0].name : 'orders';
+  return [
+    '# Applications connect with TLS and SASL/SCRAM and get the ACLs listed here. Get a password with "fams-ops client-config --user NAME".',
+    '# users:',
+    `#   - { name: shop, write: [${topic}], quota: { produce: 5MB } }`,
+    `#   - { name: report, read: [${topic}] }`,
+    '#   - { name: lag-exporter, describe: true }',
+    '',
+  ];
+}
 
 const zkSectionLines = (specs: readonly ComponentSpec[]): readonly string[] => [
   '# Service settings. Put Kafka and ZooKeeper properties under config:.',

@@ -185,7 +185,12 @@ export interface FetchedRecord {
   readonly headers?: readonly RecordHeader[];
   /** Record timestamp in epoch ms; null on Kafka versions without record timestamps. */
   readonly time: number | null;
+  /** Set only with a schema registry. Null for a part that names no schema. */
+  readonly decoded?: Readonly<Record<'key' | 'value', DecodedData | null>>;
 }
+
+/** A key or value as JSON text, or the reason why its schema does not decode it. */
+export type DecodedData = { readonly schemaId: number | string } & ({ readonly json: string } | { readonly reason: string });
 
 /** The offset of an unreadable record, or of the last record of an unreadable compressed batch. */
 export interface UnreadableRecord {
@@ -217,6 +222,15 @@ export interface ReadOnlyCluster extends Pick<KafkaAdmin, 'metadata' | 'listOffs
   readonly topicConfigs: (topics: readonly TopicState[]) => Promise<ReadonlyMap<string, ReadResult<TopicConfigs>>>;
   /** Null on Kafka versions without ACLs and quotas. */
   readonly readAccess: (() => Promise<{ readonly acls: readonly Acl[]; readonly quotas: readonly ClientQuota[] }>) | null;
+}
+
+/** The parts of `readAccess`, each of which needs its own permission. */
+export interface SecurityReader {
+  readonly acls: () => Promise<readonly Acl[]>;
+  /** Null before Kafka 2.6, which has no request for them. */
+  readonly quotas: () => Promise<readonly ClientQuota[] | null>;
+  /** Those of the names that the login may not describe, whether or not such a topic exists. */
+  readonly hiddenTopics: (names: readonly string[]) => Promise<readonly string[]>;
 }
 
 export interface TopicChange {

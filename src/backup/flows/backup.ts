@@ -9,7 +9,7 @@ import { pluralize } from '../../util/text.js';
 import { writeFileAtomically } from '../../util/atomic-write.js';
 import { HOUR_MS, parseDurationMs } from '../../util/units.js';
 import { withDirectoryLock } from './backup/directory-lock.js';
-import { externalSource, type ExternalSourceOptions } from './backup/external-source.js';
+import { externalSource } from './backup/external-source.js';
 import { gapNotes, unlistedFileNotes } from './backup/gaps.js';
 import { inspectCopies, verifyChecksums } from './backup/repair.js';
 import { runBackup, type BackupRequest } from './backup/run-backup.js';
@@ -18,10 +18,11 @@ import { summarizeBackup, type BackupResult } from './backup/summary.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 import { withKafkaAdmin } from '../../run/kafka-context.js';
 import type { BackupFeatures } from './participants.js';
+import type { ExternalClusterOptions } from '../../run/external/connect.js';
 
 export interface BackupOptions extends FlowOptions, BackupRequest {
   /** Null for the cluster in the inventory. */
-  readonly external: ExternalSourceOptions | null;
+  readonly external: ExternalClusterOptions | null;
   readonly metricsFile: string | null;
 }
 

@@ -4,7 +4,7 @@ import type { ClusterIds } from '../../model/record-log.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import type { FlowOptions } from '../../run/options.js';
 import { sumOver, type Manifest, type TopicCopy } from '../model/manifest.js';
-import type { TopicSelection } from '../model/topic-patterns.js';
+import type { TopicSelection } from '../../model/queries/topic-patterns.js';
 
 /** The contributions of the other features to `backup` and `restore`. */
 export interface BackupFeatures {

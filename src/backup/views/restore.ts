@@ -2,7 +2,7 @@
 import { quotaEntityName } from '../../model/queries/quotas.js';
 import { formatList, pluralize, escapeInvisibleChars } from '../../util/text.js';
 import type { RestoreResult } from '../flows/restore.js';
-import { formatAcl } from '../flows/restore/access.js';
+import { formatAcl } from '../../model/queries/acls.js';
 import { formatDecimalBytes } from '../../util/units.js';
 import { formatTable } from '../../views/terminal/table.js';
 import { formatIsoTime } from './backup.js';

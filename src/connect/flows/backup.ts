@@ -12,7 +12,7 @@ import type { LiveCluster } from '../../model/live.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { createConnectAdmin } from '../live/admin.js';
 import { featureConnectorOf } from '../model/feature-connectors.js';
-import { isSelected, type TopicSelection } from '../../backup/model/topic-patterns.js';
+import { isSelected, type TopicSelection } from '../../model/queries/topic-patterns.js';
 import type { PluginTopic } from '../model/plugins/family.js';
 
 interface ConnectorOffsets extends Pick<ParticipantState, 'unread'> {

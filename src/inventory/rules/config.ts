@@ -72,7 +72,7 @@ export function checkConfigMapping(
 const mayMeanSeconds = (key: string, text: string, kind: ConfigKey | undefined): boolean =>
   /(?:timeout|^connections\.max\.idle)\.ms$/.test(key) && /^[1-9]\d{0,2}$/.test(text) && (kind?.type === 'int' || kind?.type === 'long');
 
-function validateValue(key: string, written: string, kind: ConfigKey | undefined): FieldValidationError | undefined {
+export function validateValue(key: string, written: string, kind: ConfigKey | undefined): FieldValidationError | undefined {
   const { text, fault: unitFault } = convertConfigValue(key, written, kind);
   const textFault = validatePlainText(written) ?? unitFault;
   if (textFault !== undefined || kind === undefined) return textFault;

@@ -9,13 +9,13 @@ import { isIssuedByFamsOps } from '../../model/queries/users.js';
 const NAME = '^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$';
 const PATTERN = String.raw`^[A-Za-z0-9._-]{0,249}\*?$`;
 
-const validateSaslUser = patternValidator(
+export const validateSaslUser = patternValidator(
   NAME,
   'is not a valid user name',
   'Use up to 64 letters, digits and . _ -, starting with a letter or digit.',
 );
 
-const validateTopicPattern: FieldValidator = (value) =>
+export const validateTopicPattern: FieldValidator = (value) =>
   value !== '' && new RegExp(PATTERN).test(value)
     ? undefined
     : { message: 'is not a valid topic name or prefix', hint: 'Use only letters, digits and . _ -. A trailing * makes the name a prefix.' };
@@ -68,6 +68,11 @@ const validateSubject: FieldValidator = (text) => {
   return isIssuedByFamsOps(subject) ? { message: 'is reserved for the certificates that fams-ops issues', hint: 'Use true.' } : undefined;
 };
 
+const validateTokenSubject: FieldValidator = (text) =>
+  text === '' || text.length > 255 || text !== text.trim()
+    ? { message: 'is not a valid subject', hint: 'Use true, or the "sub" claim of a token: 1 to 255 characters.' }
+    : validatePlainText(text);
+
 const describeSchema = z
   .union([
     z.boolean(),
@@ -106,6 +111,12 @@ const userSchema = z
       .meta({
         description:
           'Authenticate with a client certificate instead of a password. true: "fams-ops client-config" issues it. Otherwise its subject, as openssl or keytool print it.',
+      })
+      .optional(),
+    oauth: z
+      .union([z.boolean(), validatedStringSchema(validateTokenSubject, 'The "sub" claim of the tokens.')])
+      .meta({
+        description: 'Authenticate with a token from the provider in oauth. true: its "sub" claim is the name. Otherwise that claim.',
       })
       .optional(),
     certificateRevision: z

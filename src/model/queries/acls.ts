@@ -1,7 +1,7 @@
 // Derives the ACLs that inventory users need, compares them with the cluster's, and formats them.
 import type { KafkaUser } from '../cluster.js';
 import { SUBJECT_PREFIX, userPrincipalOf } from './users.js';
-import type { AclOperation, ManagedAcl, AclResourceType, CredentialsAndAcls } from '../acls.js';
+import type { Acl, AclOperation, ManagedAcl, AclResourceType, CredentialsAndAcls } from '../acls.js';
 
 export const EMPTY_SECURITY_STATE: CredentialsAndAcls = { credentials: [], acls: [], otherAcls: [], managedUsers: [] };
 
@@ -132,3 +132,6 @@ function describeOperations(allowed: readonly AclOperation[], resource: string):
 /** Whether an application may create this topic itself, so that it need not be in the inventory. */
 export const isManagedByUser = (topic: string, users: readonly KafkaUser[]): boolean =>
   users.some(({ manage = [] }) => manage.some((name) => (name.endsWith('*') ? topic.startsWith(name.slice(0, -1)) : topic === name)));
+
+export const formatAcl = ({ permission, principal, operation, resourceType, resourceName, patternType, host }: Acl): string =>
+  `${permission} ${principal} ${operation} on ${resourceType} ${resourceName}${patternType === 'Prefixed' ? '*' : ''}${host === '*' ? '' : ` from ${host}`}`;

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createServer } from 'node:tls';
 import { expect, it, onTestFinished } from 'vitest';
-import { readClientSecurity } from '../../../src/backup/flows/backup/client-properties.js';
+import { readClientSecurity } from '../../../src/run/external/client-properties.js';
 import { BrokerConnectionPool } from '../../../src/wire/kafka-4/broker.js';
 import { CompanyCa } from '../../support/fixtures/company-ca.js';
 import { dialTcp } from '../../support/fakes/fake-server.js';

@@ -1,7 +1,7 @@
 // Reads everything that a backup holds besides records: topics, group offsets, the hot list, ACLs and quotas.
 import type { Manifest, SavedGroup, TopicCopy } from '../../model/manifest.js';
 import type { RestoreRecord, RestoreRecords } from '../../model/restore-record.js';
-import { isSelected, unmatchedPatterns, type TopicSelection } from '../../model/topic-patterns.js';
+import { isSelected, unmatchedPatterns, type TopicSelection } from '../../../model/queries/topic-patterns.js';
 import { KAFKA_INTERNAL_TOPICS, PROBE_TOPIC, HOT_LIST_SNAPSHOT_TOPIC } from '../../../model/queries/internal-topics.js';
 import { isStaging, activeTopics, isCompacted } from '../../../model/queries/topics.js';
 import { THROTTLED_REPLICAS_KEYS } from '../../../model/queries/throttle.js';

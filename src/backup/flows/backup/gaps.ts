@@ -1,7 +1,7 @@
 // Reports the files that are still missing at the end of a run, or records them as gaps once the user accepts their loss.
 import type { TopicCopy } from '../../model/manifest.js';
 import { describeDamage, formatOffsetRanges, withGaps } from '../../live/partition-files.js';
-import { isSelected, type TopicSelection } from '../../model/topic-patterns.js';
+import { isSelected, type TopicSelection } from '../../../model/queries/topic-patterns.js';
 import { formatList, pluralize } from '../../../util/text.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import { inspectCopies, type InspectedPartition } from './repair.js';

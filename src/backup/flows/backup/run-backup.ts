@@ -7,7 +7,7 @@ import type { Manifest, TopicCopy } from '../../model/manifest.js';
 import { planPruning, type PrunedBackup } from '../../live/prune.js';
 import { rebuildCopies, REBUILT_MANIFEST } from '../../live/rebuild.js';
 import { isVerified, restoreIdOf, type RestoreRecords } from '../../model/restore-record.js';
-import { isSelected, matchesAnyPattern, type TopicSelection } from '../../model/topic-patterns.js';
+import { isSelected, matchesAnyPattern, type TopicSelection } from '../../../model/queries/topic-patterns.js';
 import { isRepartitionTopic } from '../../../model/queries/topics.js';
 import { AppError, errorMessageOf } from '../../../errors/app-error.js';
 import { formatList } from '../../../util/text.js';

@@ -6,14 +6,12 @@ import { quotaEntityName } from '../../../model/queries/quotas.js';
 import { indexByName } from '../../../model/queries/topics.js';
 import type { Acl, ClientQuota } from '../../../model/acls.js';
 import type { RestoreTarget } from './target.js';
+import { formatAcl } from '../../../model/queries/acls.js';
 
 export interface UnmanagedAccess {
   readonly acls: readonly Acl[];
   readonly quotas: readonly ClientQuota[];
 }
-
-export const formatAcl = ({ permission, principal, operation, resourceType, resourceName, patternType, host }: Acl): string =>
-  `${permission} ${principal} ${operation} on ${resourceType} ${resourceName}${patternType === 'Prefixed' ? '*' : ''}${host === '*' ? '' : ` from ${host}`}`;
 
 export async function findUnmanagedAccess(
   { acls, quotas }: Manifest,

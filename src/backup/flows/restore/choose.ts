@@ -3,7 +3,7 @@ import { copiesByTopic, hasEverHadRecords, usableCopy } from '../../model/copies
 import { copyAtTime } from '../../live/copy-at-time.js';
 import type { Backup } from '../../live/directory.js';
 import { sumOver, type TopicCopy } from '../../model/manifest.js';
-import { isSelected, unmatchedPatterns, type TopicSelection } from '../../model/topic-patterns.js';
+import { isSelected, unmatchedPatterns, type TopicSelection } from '../../../model/queries/topic-patterns.js';
 import { AppError } from '../../../errors/app-error.js';
 import { formatList, pluralize } from '../../../util/text.js';
 import { validateTopicName } from '../../../inventory/schema/fields.js';

@@ -1,6 +1,6 @@
 // Read-only access to a cluster with Kafka 2.1 or later that fams-ops does not manage.
 import { metadataOf } from '../../../model/queries/topics.js';
-import type { ReadOnlyCluster, TopicConfigs } from '../../../model/kafka-admin.js';
+import type { ReadOnlyCluster, SecurityReader, TopicConfigs } from '../../../model/kafka-admin.js';
 import type { LiveCluster } from '../../../model/live.js';
 import type { ClusterMetadata, RegisteredBroker, TopicState, ReadResult } from '../../../model/observed.js';
 import { BrokerConnectionPool, type BrokerClient, type ConnectionSecurity } from '../../../wire/kafka-4/broker.js';
@@ -8,12 +8,12 @@ import { LeaderRouter } from '../../live/leader-router.js';
 import { listAcls } from './acls.js';
 import { readExternalGroups } from './external-groups.js';
 import { leaderRetryOf } from './error-codes.js';
-import { readBrokerMetadata, TOPICS_PER_REQUEST } from './metadata.js';
+import { readBrokerMetadata, readTopicMetadata, TOPICS_PER_REQUEST } from './metadata.js';
 import { readClientQuotas } from './quotas.js';
 import { fetchCommittedBatches, readClusterIds, readCurrentLeaderEpochs, type WithConnection } from './record-log.js';
 import { listOffsetsAt, SPECIAL_TIMESTAMPS } from './records.js';
 import { errorReasonOf } from '../../../errors/app-error.js';
-import { brokerErrorOf } from '../../../wire/kafka-4/errors.js';
+import { brokerErrorOf, protocolErrorName } from '../../../wire/kafka-4/errors.js';
 import { CONFIG_SOURCE_BY_CODE, describeConfigs, topicResource } from './configs.js';
 
 type Endpoint = Pick<RegisteredBroker, 'host' | 'port'>;
@@ -24,7 +24,7 @@ export function externalCluster(
   access: ConnectionSecurity,
   live: LiveCluster,
   deadlineMs: number,
-): ReadOnlyCluster {
+): ReadOnlyCluster & SecurityReader {
   const pool = new BrokerConnectionPool();
   const connect = <T>({ host, port }: Endpoint, talk: (broker: BrokerClient) => Promise<T>): Promise<T> =>
     pool.withBroker(
@@ -62,12 +62,19 @@ export function externalCluster(
       leaderEpochs: () => withBootstrap(readCurrentLeaderEpochs),
       fetchBatches: (request) => fetchCommittedBatches(async (talk) => withNode(await leaders.leaderOf(request), talk), request),
     },
-    readAccess: () =>
-      withBootstrap(async (broker) => ({
-        acls: await listAcls(broker),
-        quotas: broker.supports('DescribeClientQuotas') ? await readClientQuotas(broker) : [],
-      })),
+    readAccess: () => withBootstrap(async (broker) => ({ acls: await listAcls(broker), quotas: (await readQuotas(broker)) ?? [] })),
+    acls: () => withBootstrap(listAcls),
+    quotas: () => withBootstrap(readQuotas),
+    hiddenTopics: (names) => withBootstrap((broker) => hiddenTopics(broker, names)),
   };
+}
+
+const readQuotas = async (broker: BrokerClient): ReturnType<SecurityReader['quotas']> =>
+  broker.supports('DescribeClientQuotas') ? readClientQuotas(broker) : null;
+
+async function hiddenTopics(broker: BrokerClient, names: readonly string[]): Promise<readonly string[]> {
+  const { topics } = await readTopicMetadata(broker, names);
+  return topics.filter(({ error }) => protocolErrorName(error) === 'TOPIC_AUTHORIZATION_FAILED').map(({ name }) => name);
 }
 
 type ConfigsByTopic = ReadonlyMap<string, ReadResult<TopicConfigs>>;

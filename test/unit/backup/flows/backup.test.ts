@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { openBackup } from '../../../../src/backup/live/directory.js';
 import { checkBackup } from '../../../../src/backup/flows/backup.js';
-import { readClientSecurity } from '../../../../src/backup/flows/backup/client-properties.js';
+import { readClientSecurity } from '../../../../src/run/external/client-properties.js';
 import { withDirectoryLock } from '../../../../src/backup/flows/backup/directory-lock.js';
 import { runBackup } from '../../../../src/backup/flows/backup/run-backup.js';
 import type { BackupSource } from '../../../../src/backup/flows/backup/source.js';
