@@ -34,6 +34,8 @@ export interface Cluster {
   readonly users: readonly KafkaUser[];
   /** Local path of the PEM file with the CAs of the client certificates that others issue. */
   readonly clientCa?: string;
+  readonly oauth?: OAuthProvider;
+  readonly schemaRegistry?: SchemaRegistrySettings;
   /** ZooKeeper chroot of the Kafka metadata: empty or `/name`. */
   readonly chroot: string;
   /** Size of the reserve on each data file system; 0 for none, and absent for the default. */
@@ -47,6 +49,23 @@ export interface Cluster {
   readonly hooks: RollingRestartHooks;
   /** Absent unless the inventory enables the Prometheus exporters. Has only the ports that it sets; see metricsPortOf. */
   readonly metrics?: Readonly<Record<string, number | undefined>>;
+}
+
+/** The identity provider whose tokens the brokers accept. */
+export interface OAuthProvider {
+  readonly issuer: string;
+  readonly audience: string;
+  /** Local path of a PEM file. */
+  readonly ca?: string;
+}
+
+export interface SchemaRegistrySettings {
+  readonly url: string;
+  readonly user?: string | undefined;
+  readonly passwordEnv?: string | undefined;
+  /** Local paths of PEM files. */
+  readonly ca?: string | undefined;
+  readonly certificate?: string | undefined;
 }
 
 /** `closed`: TLS and SASL/SCRAM only. `open`: plaintext without authentication. `both`: one listener of each kind. */
@@ -83,7 +102,9 @@ export type UserCredential =
   | { readonly kind: 'supplied-password'; readonly source: PasswordSource }
   | { readonly kind: 'issued-certificate'; readonly revision: number }
   /** From a CA in `tls.clientCa`. The subject is spelled as Java does it. */
-  | { readonly kind: 'own-certificate'; readonly subject: string };
+  | { readonly kind: 'own-certificate'; readonly subject: string }
+  /** From the provider in `oauth`. The subject is the `sub` claim. */
+  | { readonly kind: 'token'; readonly subject: string };
 
 /** An environment variable or a file on the local machine. */
 export type PasswordSource = { readonly variable: string } | { readonly path: string };

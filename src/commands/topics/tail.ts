@@ -11,7 +11,7 @@ import { interruptState } from '../../cli/signals.js';
 export default class TopicsTail extends BaseCommand<typeof TopicsTail, TopicTailResult> {
   static override summary = 'Print the latest records of a topic';
   static override description =
-    'Each line shows partition/offset, the key if any, the value, and the headers in brackets. Like a read_committed consumer, it skips aborted transactions and stops at an open one. It stops at the end offsets taken at startup, unless --follow is given. No offsets are committed, so consumers are not affected. With --json, prints each record in full as one object per line, with binary data as {"base64": "..."}. Exits with 3 if a partition or a record cannot be read.';
+    'Each line shows partition/offset, the key if any, the value, and the headers in brackets. Like a read_committed consumer, it skips aborted transactions and stops at an open one. It stops at the end offsets taken at startup, unless --follow is given. No offsets are committed, so consumers are not affected. With --json, prints each record in full as one object per line, with binary data as {"base64": "..."}. Exits with 3 if a partition, a record or the schema registry cannot be read.';
   static override examples = [
     example('page-views', 'Print the last ten records of each partition'),
     example('page-views --grep page37 -n 5', 'Print the last five records that contain "page37"'),
@@ -42,6 +42,16 @@ export default class TopicsTail extends BaseCommand<typeof TopicsTail, TopicTail
     }),
     grep: Flags.string({ helpValue: 'TEXT', summary: 'Print only records whose key or value contains this text.' }),
     follow: Flags.boolean({ char: 'f', summary: 'Stream new records until Ctrl-C.' }),
+    'schema-registry': Flags.string({
+      helpValue: 'URL',
+      summary:
+        'Decode Avro, Protobuf and JSON Schema records with this registry. The password of https://USER@HOST is in FAMS_OPS_SCHEMA_REGISTRY_PASSWORD.',
+    }),
+    'schema-registry-ca': Flags.string({ helpValue: 'FILE', summary: "PEM file with the CA of the registry's certificate." }),
+    raw: Flags.boolean({
+      exclusive: ['schema-registry', 'schema-registry-ca'],
+      summary: "Do not decode with the inventory's schemaRegistry.",
+    }),
     // Accepted for compatibility with kcat. Exiting at the end is already the default.
     exit: Flags.boolean({ char: 'e', hidden: true }),
   };
@@ -66,6 +76,9 @@ export default class TopicsTail extends BaseCommand<typeof TopicsTail, TopicTail
       partitions: (flags.partition ?? []).map(Number),
       grep: flags.grep ?? null,
       follow: flags.follow,
+      schemaRegistry: flags['schema-registry'],
+      schemaRegistryCa: flags['schema-registry-ca'],
+      raw: flags.raw,
       lineOf: json ? formatRecordAsJson : formatRecordAsLine,
       onLine: printResult,
     });

@@ -11,6 +11,7 @@ import { requireTopic, withKafkaAdmin, type KafkaAdminContext } from '../../run/
 import { startOffsetOf, type LogOffsetRange } from './tail/start-offset.js';
 import { createPrefetchingFetch, type FetchStart } from './tail/prefetch.js';
 import {
+  containsText,
   FETCH_MAX_BYTES,
   readLastRecords,
   readOffsetRange,
@@ -19,12 +20,13 @@ import {
   type PartitionSearchState,
   type RecordQuery,
 } from './tail/read-records.js';
+import { recordDecoderFor, type SchemaRegistryOptions } from './tail/schema-registry.js';
 import { listOpenTransactions } from './transactions.js';
 import { formatLocalTime } from '../../util/local-time.js';
 import { sumOf } from '../../util/collections.js';
 import { systemClock } from '../../util/clock.js';
 
-export interface TopicTailOptions extends FlowOptions {
+export interface TopicTailOptions extends FlowOptions, SchemaRegistryOptions {
   readonly topic: string;
   /** Start position as the user typed it; null for the newest records. */
   readonly from: string | null;
@@ -64,6 +66,7 @@ export function tail(options: TopicTailOptions): Promise<Outcome<TopicTailResult
   return withKafkaAdmin(options, async (kafka) => {
     const topic = requireTopic(options.topic, kafka.metadata);
     const run = new TopicTail(kafka, topic, options);
+    await run.useSchemaRegistry();
     const logs = await run.readLogRanges();
     if (position === null || (options.grep !== null && position.kind === 'end')) await run.printNewest(logs);
     else await run.printFrom(logs, position);
@@ -102,10 +105,13 @@ class TopicTail {
     this.topic = topic;
     this.options = options;
     this.reader = { admin: kafka.admin, onUnreadable: this.noteUnreadable };
-    const text = options.grep === null ? null : Buffer.from(options.grep);
-    const matches = ({ key, value }: FetchedRecord): boolean =>
-      text === null || value?.includes(text) === true || key?.includes(text) === true;
+    const matches = options.grep === null ? (): boolean => true : containsText(options.grep);
     this.query = { count: options.count ?? DEFAULT_COUNT, matches, lineOf: options.lineOf };
+  }
+
+  async useSchemaRegistry(): Promise<void> {
+    const decoder = await recordDecoderFor(this.kafka.cluster.schemaRegistry, this.options, this.noteUnreadable);
+    this.reader = { ...this.reader, decode: decoder?.decode.bind(decoder) };
   }
 
   /** Returns the selected, readable partitions with their current offsets. Reading stops at these end offsets. */
@@ -181,10 +187,7 @@ class TopicTail {
 
   private readAhead(starts: readonly FetchStart[]): void {
     const { admin } = this.kafka;
-    this.reader = {
-      onUnreadable: this.noteUnreadable,
-      admin: { fetch: createPrefetchingFetch(admin.fetch.bind(admin), starts, FETCH_MAX_BYTES) },
-    };
+    this.reader = { ...this.reader, admin: { fetch: createPrefetchingFetch(admin.fetch.bind(admin), starts, FETCH_MAX_BYTES) } };
   }
 
   /** Prints new records until the signal fires. */

@@ -29,6 +29,7 @@ import {
 } from '../text/accessors.js';
 import type { HostEntryObject, Inventory, InventorySection } from '../schema/schema.js';
 import type { YamlSource } from '../text/source.js';
+import { buildServices } from './services.js';
 import { buildUsers } from './users.js';
 import { buildFeatureSettings, needsSparkCluster } from '../../registry/inventory.js';
 import { formatConfigValues, withPlainNumbers } from '../text/config-values.js';
@@ -73,6 +74,7 @@ export function clusterFromInventory(
     access: inventory.access ?? (generation.supports.acls ? 'closed' : 'open'),
     users: buildUsers(inventory, resolvePath),
     ...(inventory.tls?.clientCa !== undefined && { clientCa: resolvePath(inventory.tls.clientCa) }),
+    ...buildServices(inventory, resolvePath),
     ...(metrics !== false && { metrics: metrics === true ? {} : metrics }),
     chroot: kafkaSectionOf(inventory).chroot ?? INVENTORY_DEFAULTS.kafka.chroot,
     ...(diskReserve !== 'auto' && { diskReserveBytes: diskReserve === 'off' ? 0 : parseBytes(diskReserve) }),

@@ -22,7 +22,7 @@ export const advertiseSchema = validatedStringSchema(
   "Host name or IPv4 address, with an optional :PORT, that this host's broker gives to clients, for example behind NAT (Kafka 4 only). Default: address.",
 );
 
-const fileSchema = (description: string) =>
+export const pemFileSchema = (description: string) =>
   validatedStringSchema(
     (text) => (text === '' ? { message: 'is empty', hint: 'Give the path of a PEM file.' } : validatePlainText(text)),
     description,
@@ -30,9 +30,9 @@ const fileSchema = (description: string) =>
 
 export const tlsSchema = z
   .strictObject({
-    certificate: fileSchema('PEM file with the server certificate and its intermediate certificates.'),
-    key: fileSchema('PEM file with the private key. It is needed only to install a new certificate.'),
-    ca: fileSchema('PEM file with the root CA certificate that clients trust.'),
+    certificate: pemFileSchema('PEM file with the server certificate and its intermediate certificates.'),
+    key: pemFileSchema('PEM file with the private key. It is needed only to install a new certificate.'),
+    ca: pemFileSchema('PEM file with the root CA certificate that clients trust.'),
     passphraseEnv: validatedStringSchema(validateEnvVarName, 'Name of the environment variable that contains the passphrase of the key.', {
       pattern: FIELD_PATTERNS.variable,
     }).optional(),
@@ -40,7 +40,7 @@ export const tlsSchema = z
   .meta({ description: 'Your own certificate for the client listener (Kafka 4 only). Paths are relative to the inventory.' });
 
 export const clusterTlsSchema = tlsSchema
-  .extend({ clientCa: fileSchema('PEM file with the CAs of the client certificates that others issue.') })
+  .extend({ clientCa: pemFileSchema('PEM file with the CAs of the client certificates that others issue.') })
   .meta({
     description:
       'Your own certificate for the client listeners, and the CAs of your clients (Kafka 4 only). Paths are relative to the inventory.',

@@ -7,6 +7,7 @@ import * as fields from './fields.js';
 import { advertiseSchema, tlsSchema, clusterTlsSchema } from './client-listener.js';
 import { connectionSchema, hostSshSchema, javaSchema, pathsSchema, sshSchema, validatedStringSchema, portSchema } from './shared.js';
 import { configSchema, section, EXTRA_KAFKA_SPARK_FIELDS } from './section.js';
+import { oauthSchema, schemaRegistrySchema } from './services.js';
 import { streamingSchema } from './streaming.js';
 import { clientAuthSchemaFields } from './users.js';
 import { inventorySectionSpecs } from '../sections.js';
@@ -159,6 +160,8 @@ function buildSchema(specs: readonly ComponentSpec[]) {
         .optional(),
       ...clientAuthSchemaFields,
       tls: clusterTlsSchema.optional(),
+      oauth: oauthSchema.optional(),
+      schemaRegistry: schemaRegistrySchema.optional(),
       metrics: metricsSchema(specs).optional(),
       ...FEATURE_KEYS,
       streaming: z
@@ -174,7 +177,7 @@ function buildSchema(specs: readonly ComponentSpec[]) {
         .optional(),
       hooks: hooksSchema.optional(),
     })
-    .meta({ title: 'fams-ops inventory' });
+    .meta({ title: 'fams-ops inventory', patternProperties: { '^x-': { description: 'Holds YAML anchors, and is otherwise ignored.' } } });
 }
 
 export type Inventory = z.output<ReturnType<typeof inventorySchema>>;

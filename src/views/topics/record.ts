@@ -1,5 +1,5 @@
 // Formats a record on one line: as truncated text, with binary data in hex, or in full as JSON.
-import type { FetchedRecord, RecordHeader } from '../../model/kafka-admin.js';
+import type { DecodedData, FetchedRecord, RecordHeader } from '../../model/kafka-admin.js';
 import { formatDecimalBytes } from '../../util/units.js';
 
 /** Maximum displayed length of a record key or value, in UTF-16 code units. */
@@ -8,8 +8,16 @@ const MAX_HEX_BYTES = 64;
 const MAX_HEADERS = 20;
 
 /** `2/1234  key => value  [header=value, other=value]` */
-export const formatRecordAsLine = (partition: number, { offset, key, value, headers = [] }: FetchedRecord): string =>
-  `${partition}/${offset}  ${key === null ? '' : `${displayText(key)} => `}${value === null ? '(no value)' : displayText(value)}${headersText(headers)}`;
+export function formatRecordAsLine(partition: number, { offset, key, value, headers = [], decoded }: FetchedRecord): string {
+  const keyText = key === null ? '' : `${dataText(key, decoded?.key)} => `;
+  return `${partition}/${offset}  ${keyText}${value === null ? '(no value)' : dataText(value, decoded?.value)}${headersText(headers)}`;
+}
+
+function dataText(bytes: Buffer, decoded: DecodedData | null = null): string {
+  if (decoded === null) return displayText(bytes);
+  if ('json' in decoded) return displayText(Buffer.from(decoded.json));
+  return `${displayText(bytes)} (not decoded with schema ${decoded.schemaId}: ${escapeControls(decoded.reason)})`;
+}
 
 function headersText(headers: readonly RecordHeader[]): string {
   if (headers.length === 0) return '';
@@ -56,16 +64,20 @@ function trimPartialChar(bytes: Buffer): Buffer {
   return (bytes[end - 1] ?? 0) >= 0xc0 ? bytes.subarray(0, end - 1) : bytes;
 }
 
-/** Binary data is encoded as `{"base64": "..."}`. */
-export const formatRecordAsJson = (partition: number, { offset, key, value, headers = [], time }: FetchedRecord): string =>
-  JSON.stringify({
-    partition,
-    offset,
-    // A producer may set a timestamp outside the range of Date; `toJSON` returns null for it.
-    ...(time !== null && { time: new Date(time).toJSON() }),
-    key: jsonOf(key),
-    value: jsonOf(value),
-    headers: headers.map((header) => ({ key: header.key, value: jsonOf(header.value) })),
-  });
+/** Binary data is encoded as `{"base64": "..."}`. Decoded data is inserted as text, which keeps all digits of a 64-bit integer. */
+export function formatRecordAsJson(partition: number, record: FetchedRecord): string {
+  const { offset, headers = [], time } = record;
+  const membersOf = (fields: object): string => JSON.stringify(fields).slice(1, -1);
+  const dataMembers = (part: 'key' | 'value'): string => {
+    const decoded = record.decoded?.[part] ?? null;
+    const schema = decoded && { [`${part}SchemaId`]: decoded.schemaId };
+    if (decoded !== null && 'json' in decoded) return `"${part}":${decoded.json},${membersOf({ ...schema })}`;
+    return membersOf({ [part]: jsonOf(record[part]), ...schema, [`${part}Error`]: decoded?.reason });
+  };
+  // A producer may set a timestamp outside the range of Date; `toJSON` returns null for it.
+  const position = membersOf({ partition, offset, ...(time !== null && { time: new Date(time).toJSON() }) });
+  const rest = membersOf({ headers: headers.map((header) => ({ key: header.key, value: jsonOf(header.value) })) });
+  return `{${[position, dataMembers('key'), dataMembers('value'), rest].join()}}`;
+}
 
 const jsonOf = (bytes: Buffer | null): unknown => (bytes === null ? null : (textOf(bytes) ?? { base64: bytes.toString('base64') }));

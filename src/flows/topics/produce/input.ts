@@ -75,6 +75,8 @@ function parseJson(text: string): unknown {
 function fromJson(text: string, added: readonly RecordHeader[]): InputRecord {
   const record = parseJson(text);
   if (!isObject(record) || !('value' in record)) throw new Error('it is not an object with a "value" field');
+  if (['key', 'value'].some((part) => `${part}SchemaId` in record && !(`${part}Error` in record)))
+    throw new Error('it was decoded with a schema and no longer has its bytes; run "topics tail" with --raw');
   const { key = null, value, headers = [], time = null } = record;
   if (!Array.isArray(headers)) throw new Error('"headers" is not a list');
   const own = headers.map((header: unknown) => {

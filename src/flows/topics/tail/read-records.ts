@@ -2,10 +2,12 @@
 import type { FetchedRecord, KafkaAdmin } from '../../../model/kafka-admin.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import { readRange } from '../../../model/read-range.js';
+import { mapInParallel } from '../../../util/collections.js';
 
 export interface PartitionReader {
   readonly admin: Pick<KafkaAdmin, 'fetch'>;
   readonly onUnreadable: (text: string) => void;
+  readonly decode?: ((record: FetchedRecord) => Promise<FetchedRecord>) | undefined;
 }
 
 /** Fetch size: several thousand typical records, yet small enough for a slow connection. */
@@ -16,7 +18,7 @@ export const FETCH_MAX_BYTES = 1 << 20;
  * @throws AppError if the partition cannot be read
  */
 export async function readOffsetRange(
-  { admin, onUnreadable }: PartitionReader,
+  { admin, onUnreadable, decode }: PartitionReader,
   partition: PartitionId,
   from: number,
   to: number,
@@ -29,7 +31,8 @@ export async function readOffsetRange(
     for (const { offset, reason } of unreadable)
       if (offset < to) onUnreadable(`${name}: could not read the batch ending at offset ${offset}: ${reason}`);
     reached = Math.min(next, to);
-    if (!onRecords(records.filter(({ offset }) => offset < to))) break;
+    const wanted = records.filter(({ offset }) => offset < to);
+    if (!onRecords(decode === undefined ? wanted : await mapInParallel(wanted, 1, decode))) break;
   }
   return reached;
 }
@@ -53,6 +56,16 @@ export interface RecordQuery {
   readonly count: number;
   readonly matches: (record: FetchedRecord) => boolean;
   readonly lineOf: (partition: number, record: FetchedRecord) => string;
+}
+
+/** Whether the key or the value contains the text, as it is printed. */
+export function containsText(text: string): RecordQuery['matches'] {
+  const bytes = Buffer.from(text);
+  return (record) =>
+    (['key', 'value'] as const).some((part) => {
+      const decoded = record.decoded?.[part];
+      return decoded && 'json' in decoded ? decoded.json.includes(text) : record[part]?.includes(bytes) === true;
+    });
 }
 
 export async function searchPartitionBackwards(
@@ -82,13 +95,13 @@ const MAX_WINDOW = 128_000;
  * The search stops at an unreadable batch, so that older records are not shown as the newest.
  */
 export async function readLastRecords(
-  { admin, onUnreadable }: PartitionReader,
+  { onUnreadable, ...source }: PartitionReader,
   log: Omit<PartitionSearchState, 'from' | 'found'>,
   query: RecordQuery,
 ): Promise<readonly RecordMatch[]> {
   const searched: PartitionSearchState = { ...log, from: log.end, found: [] };
   const problems: string[] = [];
-  const reader: PartitionReader = { admin, onUnreadable: (text) => problems.push(text) };
+  const reader: PartitionReader = { ...source, onUnreadable: (text) => problems.push(text) };
   const isDone = (): boolean => searched.found.length >= query.count || searched.from <= log.first || problems.length > 0;
   for (let size = query.count; !isDone(); size = Math.min(4 * size, MAX_WINDOW))
     await searchPartitionBackwards(reader, searched, size, query);

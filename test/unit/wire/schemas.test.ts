@@ -1,0 +1,111 @@
+// The decoders of topics tail. cluster/topics-tail-schemas has the records of Confluent's serializers.
+import avro from 'avsc';
+import fc from 'fast-check';
+import protobuf from 'protobufjs';
+import { describe, expect, it } from 'vitest';
+import { parseInputLine } from '../../../src/flows/topics/produce/input.js';
+import { formatRecordAsJson } from '../../../src/views/topics/record.js';
+import { avroDecoder } from '../../../src/wire/schemas/avro.js';
+import { protobufDecoder } from '../../../src/wire/schemas/protobuf.js';
+import { FUZZ_SEED } from '../../support/fuzz/fuzz-limits.js';
+
+const NODE = JSON.stringify({
+  type: 'record',
+  name: 'Node',
+  fields: [
+    { name: 'text', type: ['string', 'null'], default: null },
+    { name: 'numbers', type: { type: 'map', values: { type: 'array', items: { type: 'long', logicalType: 'timestamp-millis' } } } },
+    { name: 'nulls', type: { type: 'array', items: 'null' } },
+    { name: 'next', type: ['null', 'Node'] },
+  ],
+});
+const schemaOf = (text: string, references: readonly string[] = []) => ({
+  type: '',
+  text,
+  references: references.map((one) => ({ name: '', text: one })),
+});
+
+describe('Avro', () => {
+  const decode = avroDecoder(schemaOf(NODE));
+
+  it("reads what avsc's own encoder writes", () => {
+    const type = avro.parse(NODE.replace(',"default":null', ''));
+    const numbers = fc.dictionary(fc.stringMatching(/^[a-z"]{0,3}$/), fc.array(fc.integer()));
+    const node = fc.record({
+      text: fc.option(fc.string({ unit: 'grapheme' })),
+      numbers,
+      nulls: fc.constant([null]),
+      next: fc.constant(null),
+    });
+    fc.assert(
+      fc.property(node, node, (outer, next) => {
+        expect(JSON.parse(decode(type.toBuffer({ ...outer, next })))).toEqual({ ...outer, next });
+      }),
+      { seed: FUZZ_SEED },
+    );
+  });
+
+  it('gives JSON or an error for any bytes', () => {
+    fc.assert(
+      fc.property(fc.uint8Array({ maxLength: 12 }), (bytes) => {
+        const read = (): string => {
+          try {
+            return decode(Buffer.concat([Buffer.of(2), bytes]));
+          } catch (error) {
+            return JSON.stringify(String(error));
+          }
+        };
+        expect(JSON.parse(read())).toBeDefined();
+      }),
+      { seed: FUZZ_SEED, numRuns: 500 },
+    );
+  });
+
+  it('refuses an array that claims a trillion nulls', () => {
+    expect(() => decode(Buffer.from('0200808080808040', 'hex'))).toThrow('do not match');
+  });
+
+  it('refuses a name that is not an identifier', () => {
+    expect(() => avroDecoder(schemaOf(NODE.replace('"text"', '"a;globalThis.x=1;b"')))).toThrow('invalid field name');
+  });
+});
+
+describe('Protobuf', () => {
+  const MONEY = 'syntax = "proto3"; package shop; message Money { int64 cents = 1; }';
+  const ORDER = `syntax = "proto3"; package shop; import "money.proto"; import "confluent/meta.proto"; import "google/type/date.proto";
+    enum First { A = 0; }
+    message Order { map<string, Money> prices = 1 [(confluent.field_meta) = { doc: "x" }]; google.type.Date due_on = 2; message Inner { bytes b = 1; } }`;
+  const decode = protobufDecoder(schemaOf(ORDER, [MONEY]));
+
+  it('reads source text with references and built-in types', () => {
+    const { root } = protobuf.parse('syntax = "proto3"; message M { int64 c = 1; } message O { map<string, M> p = 1; M d = 2; }');
+    const type = root.lookupType('O');
+    const bytes = type.encode(type.fromObject({ p: { a: { c: '9007199254740993' } }, d: { c: 2027 } })).finish();
+    expect(decode(Buffer.concat([Buffer.of(0), bytes]))).toBe('{"prices":{"a":{"cents":"9007199254740993"}},"due_on":{"year":2027}}');
+  });
+
+  it('follows the message indexes', () => {
+    expect(decode(Buffer.from('0400000a01ff', 'hex'))).toBe('{"b":"/w=="}');
+    expect(() => decode(Buffer.from('0202', 'hex'))).toThrow('does not have the message');
+    expect(() => decode(Buffer.from('feffffff07', 'hex'))).toThrow('indexes are invalid');
+  });
+
+  it('refuses a name that is not an identifier in a binary descriptor', () => {
+    const field = (number: number, bytes: Buffer): Buffer => Buffer.concat([Buffer.of(number * 8 + 2, bytes.length), bytes]);
+    const named = Buffer.concat([field(1, Buffer.from('a"];globalThis.x=1;//')), Buffer.from('180120012805', 'hex')]);
+    const file = field(4, Buffer.concat([field(1, Buffer.from('M')), field(2, named)]));
+    expect(() => protobufDecoder(schemaOf(file.toString('base64')))).toThrow('invalid name');
+  });
+});
+
+it('topics produce takes a record that was not decoded, and refuses one that was', () => {
+  const record = { offset: 0, key: null, value: Buffer.of(0, 1), time: null };
+  const produce = (value: { json: string } | { reason: string }) =>
+    parseInputLine(Buffer.from(formatRecordAsJson(0, { ...record, decoded: { key: null, value: { schemaId: 1, ...value } } })), {
+      keySeparator: null,
+      json: true,
+      headers: [],
+    });
+  expect(produce({ reason: 'unknown' })?.value).toEqual(record.value);
+  expect(() => produce({ json: '"text"' })).toThrow('--raw');
+});
