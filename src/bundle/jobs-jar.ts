@@ -18,7 +18,7 @@ import { sha256 } from '../util/sha256.js';
 /** Folder in jobs/ for one Spark generation. Shared sources are in jobs/common. */
 export type SparkJobsModule = 'spark-1.3' | 'spark-4';
 
-type JavaModule = SparkJobsModule | 'connect';
+export type JavaModule = SparkJobsModule | 'connect' | 'oauth';
 
 const JOBS_DIR = fileURLToPath(packageFileUrl('jobs/'));
 const SOURCES = join('src', 'main');
@@ -141,7 +141,7 @@ function explainOldJdk(error: unknown): unknown {
 
 /** The files that affect the jar. Test sources are excluded, and do not ship with fams-ops. */
 const buildInputsOf = (module: JavaModule): readonly string[] => [
-  ...(module === 'connect' ? [] : [join('common', SOURCES)]),
+  ...(module.startsWith('spark') ? [join('common', SOURCES)] : []),
   join(module, 'pom.xml'),
   join(module, SOURCES),
 ];

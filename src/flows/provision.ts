@@ -44,6 +44,7 @@ import {
   passwordRefusals,
   revokedCertificateRefusals,
   cutOffCertificateRefusals,
+  cutOffTokenRefusals,
   withLostPasswords,
 } from '../plan/credentials.js';
 import { reserveStage } from '../plan/disks/reserve.js';
@@ -181,6 +182,7 @@ async function decideUsers(observed: ObservationWithReadCache, run: Run, removeU
     ...passwordRefusals(resolved.cluster, state, passwords),
     ...revokedCertificateRefusals(resolved.cluster, state ?? EMPTY_SECURITY_STATE),
     ...cutOffCertificateRefusals(resolved, state ?? EMPTY_SECURITY_STATE, removeUsers),
+    ...cutOffTokenRefusals(resolved.cluster, state ?? EMPTY_SECURITY_STATE, removeUsers),
   ];
   if (refused !== undefined) throw refused;
   const lost = passwords.size > 0 && (state?.managedUsers.length ?? 0) > 0 ? await reads.read(lostPasswordsSource) : null;

@@ -58,3 +58,5 @@ export {
 export { plannerOf, type GenerationPlanner } from './planners.js';
 export { deployedProperties } from './static-config.js';
 export { validateChroot, ZK_CHROOT_SCHEMA } from './zk/config/chroot.js';
+export { deployedProviderCa, OAUTH_EXTENSION } from './kraft/security/oauth.js';
+export { configDefsOf } from './kraft/releases/settings.js';

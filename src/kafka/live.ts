@@ -45,3 +45,4 @@ export { canReadReplicas } from './live/corruption/sources.js';
 export { describeLosses, lossRemedy } from './checks/truncation.js';
 export { unacceptedLosses, type Truncation } from './live/corruption/truncations.js';
 export { lostPasswordsSource } from './kraft/security/live/lost-passwords.js';
+export { readSigningKeyStatus } from './kraft/security/live/signing-keys.js';

@@ -20,6 +20,8 @@ export interface ClusterPki {
   readonly listenerCas?: string;
   /** Absent unless a user has a client certificate. */
   readonly clients?: ClientTrust;
+  /** Absent unless the inventory has `oauth.ca`. The certificates are PEM; with a problem, they are those that the brokers have. */
+  readonly providerCa?: { readonly certificates: string; readonly problem?: ClientCaProblem };
   /** By host, for the brokers that respond. Only the commands that install certificates probe them. */
   readonly clientListeners?: ReadonlyMap<HostName, ObservedClientListener>;
 }
@@ -40,7 +42,7 @@ export interface ClientTrust {
 export interface ClientCaProblem extends CertificateDefect {
   /** True if the brokers keep their CAs: the file is only missing on this machine, or the command does not change them. */
   readonly isHarmless: boolean;
-  /** The position of `tls.clientCa` in the inventory. */
+  /** The position of the key in the inventory. */
   readonly where?: ErrorLocation;
 }
 

@@ -14,6 +14,7 @@ import {
   hasCertificateUsers,
   CERTIFICATE_PRINCIPAL_PREFIX,
   isIssuedByFamsOps,
+  TOKEN_PRINCIPAL_PREFIX,
 } from '../model/queries/users.js';
 import { isRevoked } from '../model/queries/issued-certificates.js';
 import { formatList } from '../util/text.js';
@@ -146,5 +147,18 @@ export function cutOffCertificateRefusals(
   return refusal('CERTIFICATE_REFUSED', `${cause}. That would cut off the certificates of ${formatList(users, 5)}.`, {
     where: { file: cluster.file },
     todo: [`Keep ${keep} in the inventory until their applications have moved. Then add "--remove-user ${users.join()}".`],
+  });
+}
+
+/** Only --remove-user takes a credential away, so `oauth` must stay while a token has ACLs. */
+export function cutOffTokenRefusals(cluster: Cluster, security: CredentialsAndAcls, toRemove: readonly string[]): readonly AppError[] {
+  const names = undeclaredPrincipals(cluster.users, security)
+    .filter(({ name, principal }) => principal.startsWith(TOKEN_PRINCIPAL_PREFIX) && !toRemove.includes(name))
+    .map(({ name }) => name);
+  if (cluster.oauth !== undefined || names.length === 0) return [];
+  const users = [...new Set(names)];
+  return refusal('RISK_REFUSED', `Without oauth, the brokers would refuse the tokens of ${formatList(users, 5)}.`, {
+    where: { file: cluster.file },
+    todo: [`Keep oauth in the inventory until their applications have moved. Then add "--remove-user ${users.join()}".`],
   });
 }

@@ -19,9 +19,10 @@ const IGNORED_KEYS: readonly string[] = [
   'thresholds',
   'hooks',
   'clients',
+  'schemaRegistry',
 ];
 /** Their values are paths on the operator's machine. */
-const LOCAL_PATH_KEYS: readonly string[] = ['path', 'bundle', 'location', 'tls', 'clientCa', 'from', 'secretFiles'];
+const LOCAL_PATH_KEYS: readonly string[] = ['path', 'bundle', 'location', 'tls', 'clientCa', 'ca', 'from', 'secretFiles'];
 
 /** Sorts keys and lists. Kafka's and the connectors' own keys under `config` all count, whatever they are called. */
 function canonical(value: unknown, isLocalPath = false, isConfig = false): string {

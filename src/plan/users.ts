@@ -12,7 +12,7 @@ import type { ReadResult } from '../model/observed.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import type { AclChange, CredentialsAndAcls } from '../model/acls.js';
 import { unmanagedAccessNotes } from './unmanaged-access.js';
-import { componentUsers, userPrincipalOf, describeCredential } from '../model/queries/users.js';
+import { componentUsers, userPrincipalOf, describeCredential, TOKEN_PRINCIPAL_PREFIX } from '../model/queries/users.js';
 import { aclConsequences, hasConsequence, quotaConsequences, removalConsequences, withConsequences } from './access-consequences.js';
 import { departedUserNotes, notRemovedNote, supersededCredentialNote } from './user-notes.js';
 import { planPasswords, type SuppliedPasswords } from './credentials.js';
@@ -163,7 +163,9 @@ function diffUser(host: HostName, user: KafkaUser, security: CredentialsAndAcls)
 function aclAction(host: HostName, change: AclChange): Action {
   const { user, owner, previousOwner, toCreate, toDelete } = change;
   const parts = [
-    ...(previousOwner === undefined ? [] : [`take over the certificate of user ${previousOwner}`]),
+    ...(previousOwner === undefined
+      ? []
+      : [`take over the ${user.startsWith(TOKEN_PRINCIPAL_PREFIX) ? 'token subject' : 'certificate'} of user ${previousOwner}`]),
     ...(toCreate.length === 0 ? [] : [`create ACLs to ${describeAcls(toCreate).join(', ')}`]),
     ...(toDelete.length === 0 ? [] : [`delete ACLs to ${describeAcls(toDelete).join(', ')}`]),
     ...(toCreate.length + toDelete.length === 0 && previousOwner === undefined ? ['start managing its ACLs from the inventory'] : []),

@@ -1,5 +1,5 @@
 // Registry of the software that components run. See "Add a component" in CONTRIBUTING.md.
-import { sparkJobsSource } from '../bundle/jobs-jar.js';
+import { moduleSource, sparkJobsSource } from '../bundle/jobs-jar.js';
 import { obtainBundle, productSource, type SoftwareSource } from '../bundle/obtain.js';
 import { identifyJmxExporterBundle, JMX_EXPORTER_RELEASE, jmxExporterProduct } from '../bundle/products/jmx-exporter.js';
 import { kafkaProduct } from '../bundle/products/kafka.js';
@@ -10,6 +10,7 @@ import { connectSoftware, connectLockFilesOf } from '../connect/live/software/so
 import { javaProduct } from '../bundle/products/java.js';
 import { javaBundleNameOf } from '../model/queries/java.js';
 import { applicationSoftware } from '../applications/live/software/sources.js';
+import { OAUTH_EXTENSION } from '../kafka/index.js';
 
 /** Only the software that a layout names is obtained. */
 export const softwareSourcesOf = (cluster: Cluster): readonly SoftwareSource[] => [
@@ -19,6 +20,7 @@ export const softwareSourcesOf = (cluster: Cluster): readonly SoftwareSource[] =
   ...connectSoftware(cluster),
   ...applicationSoftware(cluster),
   ...javaSoftware(cluster),
+  ...(cluster.oauth === undefined ? [] : [moduleSource('oauth', { name: OAUTH_EXTENSION, version: '1', directory: OAUTH_EXTENSION })]),
   ...(cluster.metrics === undefined
     ? []
     : [{ ...productSource(jmxExporterProduct, JMX_EXPORTER_RELEASE), identify: identifyJmxExporterBundle }]),

@@ -14,6 +14,7 @@ import {
   deployedClientTrust,
   deployedListenerCertificate,
   deployedPki,
+  deployedProviderCa,
   isCaExpiring,
   isCaRotationInProgress,
   needsPki,
@@ -63,7 +64,7 @@ export async function resolveClusterPki(
     now,
   );
   const clients = hasCertificateUsers(assumed.cluster) && { clients: await resolveClientTrust(assumed, facts, now, clientCas) };
-  return { ...pki, ...clients, ...(await resolveListenerCertificates(assumed, facts)) };
+  return { ...pki, ...clients, ...(await resolveListenerCertificates(assumed, facts)), ...(await resolveProviderCa(assumed, facts, now)) };
 
   async function isRotationDue(current: CertificateAuthority): Promise<boolean> {
     if (rotation === 'kept' || (current.key !== null && (await findGeneratedCaKey(current.key)) !== null)) return false;
@@ -95,6 +96,15 @@ async function resolveClientTrust(
   const removedCas = removedClientCas(deployed, wanted.otherCas);
   const clients = { authority, deployedCas, ...wanted, ...(removedCas.length > 0 && { removedCas }) };
   return keepsClientCas ? withoutClientCaChanges(clients, deployed) : clients;
+}
+
+async function resolveProviderCa(assumed: ResolvedCluster, facts: FactsByHost, now: number): Promise<Pick<ClusterPki, 'providerCa'>> {
+  const { oauth, file } = assumed.cluster;
+  if (oauth?.ca === undefined) return {};
+  const deployed = deployedProviderCa(assumed, facts);
+  const loaded = await loadClientCas(oauth.ca, deployed, now, 'oauth.ca');
+  if (typeof loaded === 'string') return { providerCa: { certificates: loaded } };
+  return { providerCa: { certificates: deployed, problem: { ...loaded, where: await locateInventoryKey(file, ['oauth', 'ca']) } } };
 }
 
 async function resolveListenerCertificates(

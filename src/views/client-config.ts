@@ -25,6 +25,7 @@ const CONTENTS: Readonly<Record<IssuedCredentials['kind'], string>> = {
   'supplied-password': 'It contains the password.',
   'issued-certificate': 'Its private key is stored nowhere else.',
   'own-certificate': 'It has a copy of the key and the certificate, which the brokers accept. Write it again after a renewal.',
+  token: 'It contains no secret.',
 };
 
 function credentialsText({ name, files, replaced, renewed, kind, todo }: IssuedCredentials): string {
@@ -33,7 +34,7 @@ function credentialsText({ name, files, replaced, renewed, kind, todo }: IssuedC
     `Wrote the client config for ${name} to ${files.at(-1) ?? ''}. ${todo ?? CONTENTS[kind]}`,
     ...(files.length > 1
       ? [
-          `The config refers to ${files.length > 2 ? 'the CA certificate and the key by their paths' : 'the CA certificate by its path'}: ${files.slice(0, -1).join(', ')}.`,
+          `The config refers to ${files.length > 2 ? 'two PEM files by their paths' : 'the CA certificate by its path'}: ${files.slice(0, -1).join(', ')}.`,
         ]
       : []),
     ...(renewed === true

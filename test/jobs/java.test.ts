@@ -14,6 +14,7 @@ const runs: readonly (readonly [name: string, folders: readonly string[], run: J
   ['Spark 1.3', ['common', 'spark-1.3'], await runJavaTests('spark-1.3')],
   ['Spark 4', ['spark-4'], await runJavaTests('spark-4')],
   ['Kafka Connect', ['connect'], await runJavaTests('connect')],
+  ['OAuth', ['oauth'], await runJavaTests('oauth')],
 ];
 
 describe.each(runs)('the Java jobs for %s', (_module, folders, { started, code, tests, warnings, said }) => {

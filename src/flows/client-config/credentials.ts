@@ -30,6 +30,7 @@ import { notReady, type LoginRequest, type LoginOptions, type PreparedLogin } fr
 import { generatedPasswordLogin, suppliedPasswordLogin } from './passwords.js';
 import type { ClientLogin } from '../../model/acls.js';
 import { issuedCertificateLogin, ownCertificateLogin } from './certificates.js';
+import { tokenLogin } from './tokens.js';
 
 export interface CredentialOptions extends LoginOptions {
   readonly user: string;
@@ -162,6 +163,8 @@ function prepareLogin(request: LoginRequest): Promise<PreparedLogin> {
       return issuedCertificateLogin(request, credential.revision);
     case 'own-certificate':
       return ownCertificateLogin(request, credential.subject);
+    case 'token':
+      return tokenLogin(request);
   }
 }
 
@@ -170,10 +173,14 @@ function requireSuitableFlags(user: KafkaUser, { newPassword }: LoginOptions): v
   const credential = credentialOf(user);
   if (!newPassword || credential.kind === 'generated-password') return;
   const key = credential.kind === 'issued-certificate' ? 'certificateRevision' : 'subject';
+  const replacement =
+    credential.kind === 'token'
+      ? 'Its secret is changed at the identity provider.'
+      : `To shut out its certificate, change its ${key} in the inventory and run "fams-ops provision --remove-user ${user.name}".`;
   const todo =
     credential.kind === 'supplied-password'
       ? `Change the password in ${describePasswordSource(credential.source)}, then run "fams-ops provision".`
-      : `Omit the flag. To shut out its certificate, change its ${key} in the inventory and run "fams-ops provision --remove-user ${user.name}".`;
+      : `Omit the flag. ${replacement}`;
   throw new AppError('USAGE', `--new-password does not apply: fams-ops generates no password for user ${user.name}.`, { todo: [todo] });
 }
 

@@ -4,6 +4,7 @@ import { basename } from 'node:path';
 import { SCRAM_SETTINGS } from '../../model/queries/users.js';
 import { AppError } from '../../errors/app-error.js';
 import type { ClientLogin } from '../../model/acls.js';
+import { javaTokenLogin, kafkajsTokenLogin, librdkafkaTokenLogin, type TokenLogin } from './token-formats.js';
 
 export const CLIENT_FORMATS = ['java', 'kcat', 'kafkajs', 'python'] as const;
 export type ClientFormat = (typeof CLIENT_FORMATS)[number];
@@ -12,7 +13,7 @@ export interface ClientSettings {
   readonly cluster: string;
   readonly user: string;
   /** `keystore`: the path of a PEM file with the key and the certificate chain. */
-  readonly login: ClientLogin | { readonly keystore: string };
+  readonly login: ClientLogin | TokenLogin | { readonly keystore: string };
   /** `host:port` */
   readonly brokers: readonly string[];
   /** CA certificates for verifying the brokers, as PEM. */
@@ -47,6 +48,7 @@ isolation.level=read_committed
 `;
 
 const caFileOf = (path: string): string => `${path}.ca.pem`;
+const providerCaFileOf = (path: string): string => `${path}.oauth-ca.pem`;
 const keyFileOf = (path: string): string => `${path}.key.pem`;
 
 export const escapePemForProperties = (pem: string): string => pem.trimEnd().replaceAll('\n', '\\n\\\n');
@@ -57,6 +59,7 @@ const toJson = (value: unknown, indent = ''): string => JSON.stringify(value, nu
 const jaasString = (text: string): string => `"${text.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n').replaceAll('\r', '\\r')}"`;
 
 function javaLogin(login: ClientSettings['login']): string {
+  if ('tokenEndpoint' in login) return javaTokenLogin(login);
   const mtls = 'security.protocol=SSL\nssl.keystore.type=PEM\nssl.keystore';
   if ('keystore' in login) return `${mtls}.location=${escapePropertyValue(login.keystore)}`;
   if ('key' in login)
@@ -68,6 +71,7 @@ function javaLogin(login: ClientSettings['login']): string {
 
 /** @throws AppError USAGE */
 function librdkafkaLogin(login: ClientSettings['login']): Readonly<Record<string, string>> {
+  if ('tokenEndpoint' in login) return librdkafkaTokenLogin(login);
   if ('keystore' in login)
     return { 'security.protocol': 'SSL', 'ssl.key.location': login.keystore, 'ssl.certificate.location': login.keystore };
   if ('key' in login) return { 'security.protocol': 'SSL', 'ssl.key.pem': login.key, 'ssl.certificate.pem': login.certificate };
@@ -80,11 +84,15 @@ function librdkafkaLogin(login: ClientSettings['login']): Readonly<Record<string
 function kcatLogin(login: ClientSettings['login'], path: string): string {
   const settings = librdkafkaLogin('key' in login ? { keystore: keyFileOf(path) } : login);
   const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}`);
+  if (hasProviderCa(login)) lines.push(`https.ca.location=${providerCaFileOf(path)}`);
+  if ('tokenEndpoint' in login) lines.unshift('# Requires librdkafka 2.11 or later, built with OIDC (check with "kcat -V").');
   if (!('password' in login)) return lines.join('\n');
   if (/\n|[ \t-\r]$/.test(login.password) || Buffer.byteLength(login.password) > MAX_KCAT_VALUE_BYTES)
     throw unsuitablePassword(`a kcat config cannot hold a line break, white space at the end, or over ${MAX_KCAT_VALUE_BYTES} bytes`);
   return `# Requires librdkafka 2.6.1 or later (check with "kcat -V"); earlier versions fail SCRAM authentication on Kafka 4.\n${lines.join('\n')}`;
 }
+
+const hasProviderCa = (login: ClientSettings['login']): login is TokenLogin => 'providerCa' in login && login.providerCa !== '';
 
 const unsuitablePassword = (reason: string): AppError =>
   new AppError('USAGE', `The password does not work in this format: ${reason}.`, { todo: ['Use another --format, or another password.'] });
@@ -126,7 +134,7 @@ ${group === null ? '' : `// const consumer = kafka.consumer({ groupId: ${groupLi
       ssl: { ca: [caCertificates], ...('key' in login && { key: login.key, cert: login.certificate }) },
       ...('password' in login && { sasl: { mechanism: MECHANISM.toLowerCase(), username: user, password: login.password } }),
     })};
-${'keystore' in login ? `module.exports.ssl.key = module.exports.ssl.cert = require('node:fs').readFileSync(${toJson(login.keystore)});\n` : ''}`,
+${'keystore' in login ? `module.exports.ssl.key = module.exports.ssl.cert = require('node:fs').readFileSync(${toJson(login.keystore)});\n` : ''}${'tokenEndpoint' in login ? kafkajsTokenLogin(login) : ''}`,
   },
   python: {
     fileName: (user) => `${user.replaceAll(/[^A-Za-z0-9]/g, '_')}.py`,
@@ -137,6 +145,7 @@ ${'keystore' in login ? `module.exports.ssl.key = module.exports.ssl.cert = requ
 ${group === null ? '' : `# consumer = Consumer({**settings, "group.id": ${groupLiteral(group)}})\n`}settings = ${toJson({
       'bootstrap.servers': brokers.join(),
       ...librdkafkaLogin(login),
+      ...(hasProviderCa(login) && { 'https.ca.pem': login.providerCa }),
       'ssl.ca.pem': caCertificates,
     })}
 `,
@@ -163,6 +172,7 @@ export function clientConfigFiles(format: ClientFormat, settings: ClientSettings
   return [
     pemFile(caFileOf(path), caCertificates),
     ...('key' in login ? [pemFile(keyFileOf(path), login.key + login.certificate)] : []),
+    ...(hasProviderCa(login) ? [pemFile(providerCaFileOf(path), login.providerCa)] : []),
     file,
   ];
 }

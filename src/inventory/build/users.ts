@@ -7,11 +7,12 @@ import { parseSubject } from '../../certificates/subject.js';
 type UserEntry = NonNullable<Inventory['users']>[number];
 
 function buildCredential(
-  { passwordEnv, passwordFile, certificate, certificateRevision: revision = 1 }: Partial<UserEntry>,
+  { name = '', oauth = false, passwordEnv, passwordFile, certificate, certificateRevision: revision = 1 }: Partial<UserEntry>,
   localPath: (path: string) => string,
 ): Pick<KafkaUser, 'credential'> {
   if (passwordEnv !== undefined) return { credential: { kind: 'supplied-password', source: { variable: passwordEnv } } };
   if (passwordFile !== undefined) return { credential: { kind: 'supplied-password', source: { path: localPath(passwordFile) } } };
+  if (oauth !== false) return { credential: { kind: 'token', subject: oauth === true ? name : oauth } };
   if (certificate === true) return { credential: { kind: 'issued-certificate', revision } };
   return typeof certificate === 'string' ? { credential: { kind: 'own-certificate', subject: parseSubject(certificate) ?? '' } } : {};
 }
@@ -31,7 +32,7 @@ function buildDescribeAccess({
 export const buildUsers = ({ users = [] }: Inventory, localPath: (path: string) => string): readonly KafkaUser[] =>
   users.map(({ name, read = [], write = [], manage = [], groups, transactions = [], quota: { produce, consume } = {}, ...rest }) => ({
     name,
-    ...buildCredential(rest, localPath),
+    ...buildCredential({ name, ...rest }, localPath),
     read,
     write,
     transactions,

@@ -9,7 +9,7 @@ import { inventorySectionSpecs } from '../sections.js';
 import type { KeyPath } from '../text/path.js';
 import type { InventoryRuleContext } from './context.js';
 import { isCreatedByFeature } from '../../registry/plan.js';
-import { checkCredentials } from './users.js';
+import { checkCredentials, checkIdentityProvider } from './users.js';
 
 export function checkKafkaVersionSupport(context: InventoryRuleContext): void {
   const { cluster, inventory, specs, problems, source } = context;
@@ -43,7 +43,7 @@ export function checkKafkaVersionSupport(context: InventoryRuleContext): void {
   else checkMasters(context);
   if (supports.acls) checkUsers(context);
   else
-    for (const key of ['access', 'users'])
+    for (const key of ['access', 'users', 'oauth'])
       if (source.has([key])) reportUnsupported([key], 'Remove this key. Authentication, ACLs and TLS require Kafka 4.');
 }
 
@@ -60,6 +60,7 @@ function checkMasters({ cluster, problems }: InventoryRuleContext): void {
 function checkUsers(context: InventoryRuleContext): void {
   const { cluster, problems } = context;
   checkCredentials(context);
+  checkIdentityProvider(context);
   const { users, topics, access } = cluster;
   const isKnown = (topic: string): boolean =>
     topics.some(({ name }) => name === topic) || isManagedByUser(topic, users) || isCreatedByFeature(topic, cluster);

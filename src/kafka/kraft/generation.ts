@@ -81,6 +81,7 @@ export const kafka4: KafkaGeneration = {
     'kafka.listener-certificate',
     'kafka.log-dirs',
     'kafka.logins',
+    'kafka.oauth',
     'kafka.throttle',
     'kafka.transactions',
     'kafka.truncation',

@@ -21,6 +21,7 @@ import { CONTROLLER_LISTENER, INTERNAL_LISTENER, MTLS_LISTENER } from './config/
 import { renderReplacedHostsConfig } from './quorum/replaced-hosts-config.js';
 import { hasCertificateUsers, CERTIFICATE_PRINCIPAL_PREFIX } from '../../model/queries/users.js';
 import { clientTruststorePath } from './security/client-trust.js';
+import { oauthLayout, oauthProperties } from './security/oauth.js';
 
 const caCertPath = ({ conf }: HostDirs): string => `${conf}/ca.crt`;
 const keystore = ({ conf }: HostDirs): string => `${conf}/node.pem`;
@@ -56,13 +57,15 @@ function superUsers({ component }: Instance, { cluster, trust }: ResolvedInstanc
 export const securityProperties = (instance: Instance, places: HostDirs, resolved: ResolvedInstances): string => {
   const { since, until } = nodeCertificate(instance, places, resolved);
   const acceptsCertificates = instance.component === KAFKA_COMPONENT && hasCertificateUsers(resolved.cluster);
-  const lines = fillTemplate(readTemplate('kafka/4/entry.properties'), {
+  const { oauth } = resolved.cluster;
+  const common = fillTemplate(readTemplate('kafka/4/entry.properties'), {
     certificate: formatCertComment({ since, until, authority: resolved.trust?.authority.name ?? '' }),
     keystore: escapePropertyValue(keystore(places)),
     truststore: escapePropertyValue(caCertPath(places)),
     superUsers: superUsers(instance, resolved),
     moreProtocols: acceptsCertificates ? `,${MTLS_LISTENER.name}:SSL` : '',
   }).trimEnd();
+  const lines = oauth !== undefined && instance.component === KAFKA_COMPONENT ? `${common}\n${oauthProperties(oauth, places)}` : common;
   if (acceptsCertificates) {
     const values = { truststore: escapePropertyValue(clientTruststorePath(places)), prefix: CERTIFICATE_PRINCIPAL_PREFIX };
     return `${lines}\n${fillTemplate(readTemplate('kafka/4/client-certificates.properties'), values).trimEnd()}`;
@@ -90,13 +93,15 @@ export function kraftNodeLayout(spec: ComponentSpec, instance: Instance, resolve
   const clusterId = confFile('cluster.id', `${resolved.trust?.clusterId ?? ''}\n`);
   const software = planBundleInstall('kafka', instance, resolved);
   const exporter = jmxExporterLayout(spec, 'kafka/metrics.yaml', instance, resolved);
+  const oauth = oauthLayout(instance, resolved);
+  const bundles = [software, ...exporter.software, ...oauth.software];
   const { service, files } = buildJvmService(instance, places, {
     ...jvm,
     data: { records: dataDirs, config: properties.path },
     mainClass: 'kafka.Kafka',
     arguments: [properties.path],
     heap: settings.heap,
-    flags: [...(jvm.flags ?? []), ...exporter.flags],
+    flags: [...(jvm.flags ?? []), ...exporter.flags, ...oauth.flags],
     // A node reads the truststore only at startup.
     configFiles: [
       properties,
@@ -106,8 +111,8 @@ export function kraftNodeLayout(spec: ComponentSpec, instance: Instance, resolve
     ],
     log4j: confFile(`${component}-log4j2.properties`, log4jProperties(instance)),
     log4j2: true,
-    classPath: [classPathOf(software)],
-    software: [software, ...exporter.software],
+    classPath: [classPathOf(software), ...oauth.software.map(({ dir }) => `${dir}/*`)],
+    software: bundles,
     logs: [`${component}.log`, `${component}.out`],
   });
   return {
@@ -115,8 +120,8 @@ export function kraftNodeLayout(spec: ComponentSpec, instance: Instance, resolve
     connectsTo: own.connectsTo,
     dirs: baseDirLayout(host, places),
     dataDirs,
-    bundles: [software, ...exporter.software],
-    files: [clusterId, confFile('tools.properties', toolsProperties(places, resolved)), ...files, ...own.files],
+    bundles,
+    files: [clusterId, confFile('tools.properties', toolsProperties(places, resolved)), ...oauth.files, ...files, ...own.files],
     membership: { clusterId: clusterId.path, truststore: caCertPath(places), ...own.membership },
     certificates: [nodeCertificate(instance, places, resolved), ...(own.certificates ?? [])],
     ...(own.listenerCertificate && { listenerCertificate: own.listenerCertificate }),

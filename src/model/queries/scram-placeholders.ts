@@ -5,7 +5,7 @@
 // name hashes to the first bucket at any table size, so it is already there when a user of another bucket is deleted.
 import type { CredentialsAndAcls, ScramCredential } from '../acls.js';
 import { removedPrincipalsOf } from './issued-certificates.js';
-import { CERTIFICATE_PRINCIPAL_PREFIX, hasPassword, SCRAM_SETTINGS } from './users.js';
+import { hasPassword, isPasswordPrincipal, SCRAM_SETTINGS } from './users.js';
 
 export const SCRAM_ANCHOR = 'fams-ops-placeholder-292261';
 
@@ -30,7 +30,7 @@ export function separatePlaceholders(all: readonly ScramCredential[]): Pick<Cred
 
 /** The users whose password --remove-user has removed, and who have no new one. */
 export const removedPasswordUsersOf = (security: CredentialsAndAcls): readonly string[] =>
-  removedPrincipalsOf(security).filter((name) => !name.startsWith(CERTIFICATE_PRINCIPAL_PREFIX) && !hasPassword(name, security));
+  removedPrincipalsOf(security).filter((name) => isPasswordPrincipal(name) && !hasPassword(name, security));
 
 /** A placeholder also makes an earlier deletion harmless, because a node applies only the last record of each user. */
 export const missingPlaceholdersOf = (security: CredentialsAndAcls): readonly string[] =>

@@ -3,14 +3,7 @@ import { formatList } from '../../util/text.js';
 import { groupBy } from '../../util/collections.js';
 import type { ResolvedCluster } from '../resolved.js';
 import type { Acl, ManagedAcl, AclResourceType, ScramCredential, CredentialsAndAcls } from '../acls.js';
-import {
-  hasOurScramSettings,
-  isComponentUser,
-  componentUsers,
-  SUBJECT_PREFIX,
-  userPrincipalOf,
-  CERTIFICATE_PRINCIPAL_PREFIX,
-} from './users.js';
+import { hasOurScramSettings, isComponentUser, componentUsers, SUBJECT_PREFIX, userPrincipalOf, isPasswordPrincipal } from './users.js';
 import { requiredAclsOf, subtractAcls } from './acls.js';
 import { featureResourcesOf } from '../feature-resources.js';
 
@@ -49,7 +42,7 @@ export function findUnmanagedPrincipals(
     declared.flatMap(requiredAclsOf),
   );
   const isManaged = (credential: ScramCredential): boolean =>
-    managed.has(credential.user) && !isCertificatePrincipal(credential.user) && hasOurScramSettings(credential);
+    managed.has(credential.user) && !isSubjectPrincipal(credential.user) && hasOurScramSettings(credential);
   const acls = groupBy([...state.otherAcls, ...manualAcls.map(namedAclOf)], ({ principal }) => principal);
   const credentials = groupBy(
     state.credentials.filter((credential) => superUsers.includes(credential.user) || !isManaged(credential)),
@@ -63,7 +56,7 @@ export function findUnmanagedPrincipals(
     .toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
-const isCertificatePrincipal = (name: string): boolean => name.startsWith(SUBJECT_PREFIX) || name.startsWith(CERTIFICATE_PRINCIPAL_PREFIX);
+const isSubjectPrincipal = (name: string): boolean => name.startsWith(SUBJECT_PREFIX) || !isPasswordPrincipal(name);
 
 const rankOf = ({ risk }: UnmanagedPrincipal): number => (risk === null ? 2 : ['crit', 'warn'].indexOf(risk.status));
 
@@ -84,7 +77,7 @@ interface RiskContext extends Pick<ResolvedCluster, 'cluster' | 'specs' | 'featu
 
 const isOurCertificate = (name: string, { specs, managed, ...resolved }: RiskContext): boolean =>
   isComponentUser(name, specs) ||
-  (isCertificatePrincipal(name) && managed.has(name)) ||
+  (isSubjectPrincipal(name) && managed.has(name)) ||
   featureResourcesOf(resolved).principals.includes(`${USER}${name}`);
 
 function riskOf({ principal, credentials, acls }: Omit<UnmanagedPrincipal, 'risk'>, context: RiskContext): UnmanagedPrincipal['risk'] {

@@ -10,6 +10,12 @@ type User = Pick<KafkaUser, 'name' | 'credential'>;
 /** The certificate listener puts this before every subject. No super user, component or user name starts with it. */
 export const CERTIFICATE_PRINCIPAL_PREFIX = 'cert:';
 
+/** The brokers put this before the subject of every token; see TokenValidator in jobs/oauth. */
+export const TOKEN_PRINCIPAL_PREFIX = 'oauth:';
+
+export const isPasswordPrincipal = (principal: string): boolean =>
+  ![CERTIFICATE_PRINCIPAL_PREFIX, TOKEN_PRINCIPAL_PREFIX].some((prefix) => principal.startsWith(prefix));
+
 export const credentialOf = ({ credential }: User): UserCredential => credential ?? { kind: 'generated-password' };
 
 /** In the order of RFC 2253. Each revision is another principal, because Kafka cannot revoke a certificate, only its ACLs. */
@@ -26,6 +32,8 @@ export function userPrincipalOf(user: User): string {
       return CERTIFICATE_PRINCIPAL_PREFIX + issuedSubjectOf(user.name, credential.revision);
     case 'own-certificate':
       return CERTIFICATE_PRINCIPAL_PREFIX + credential.subject;
+    case 'token':
+      return TOKEN_PRINCIPAL_PREFIX + credential.subject;
   }
 }
 
@@ -45,8 +53,10 @@ export const hasCertificateUsers = ({ users }: Pick<Cluster, 'users'>): boolean 
 export const isIssuedByFamsOps = (principal: string): boolean => /,OU=revision-\d+,O=fams-ops$/.test(principal);
 
 /** Such as `password` or `certificate CN=erp`. */
-export const describeCredential = (principal: string): string =>
-  principal.startsWith(CERTIFICATE_PRINCIPAL_PREFIX) ? `certificate ${principal.slice(CERTIFICATE_PRINCIPAL_PREFIX.length)}` : 'password';
+export function describeCredential(principal: string): string {
+  if (isPasswordPrincipal(principal)) return 'password';
+  return `${principal.startsWith(TOKEN_PRINCIPAL_PREFIX) ? 'token subject' : 'certificate'} ${principal.slice(principal.indexOf(':') + 1)}`;
+}
 
 // The SCRAM credentials that fams-ops creates.
 

@@ -4,7 +4,7 @@ import { cp, mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { SparkJobsModule } from '../../../src/bundle/jobs-jar.js';
+import type { JavaModule } from '../../../src/bundle/jobs-jar.js';
 
 const JOBS = fileURLToPath(new URL('../../../jobs/', import.meta.url));
 const DEADLINE_MS = 600_000;
@@ -30,7 +30,7 @@ export interface JavaRun {
 }
 
 /** Runs in a temporary copy, because the jar may be built concurrently. */
-export async function runJavaTests(module: SparkJobsModule | 'connect'): Promise<JavaRun> {
+export async function runJavaTests(module: JavaModule): Promise<JavaRun> {
   const dir = await mkdtemp(join(tmpdir(), 'fams-jobs-'));
   try {
     for (const part of ['common/src', `${module}/pom.xml`, `${module}/src`])

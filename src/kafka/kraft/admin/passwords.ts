@@ -1,7 +1,7 @@
 // Sets and removes passwords so that no other user loses one. See model/queries/scram-placeholders.ts for the fault in Kafka.
 import type { PasswordLogin } from '../../../model/acls.js';
 import { mayPrecedeAnchor, SCRAM_ANCHOR } from '../../../model/queries/scram-placeholders.js';
-import { CERTIFICATE_PRINCIPAL_PREFIX } from '../../../model/queries/users.js';
+import { isPasswordPrincipal } from '../../../model/queries/users.js';
 
 /** The SCRAM credentials in the cluster metadata. Each call is one request to the active controller. */
 export interface ScramStore {
@@ -19,8 +19,8 @@ export async function setPassword(store: ScramStore, login: PasswordLogin): Prom
 
 export async function removePassword(store: ScramStore, user: string): Promise<void> {
   await store.upsertPlaceholders([SCRAM_ANCHOR]);
-  // No password belongs to a certificate, but one that somebody has set under its name must not outlive it.
-  if (user.startsWith(CERTIFICATE_PRINCIPAL_PREFIX)) {
+  // No password belongs to a certificate or a token, but one that somebody has set under its name must not outlive it.
+  if (!isPasswordPrincipal(user)) {
     await store.delete(user);
     return;
   }

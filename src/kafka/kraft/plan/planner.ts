@@ -21,12 +21,13 @@ import { planIdentityRepair } from './repair.js';
 import { controllersBlockingJoin, planControllerUnblocking, replacedHostNotes, writeNodeIdListsLast } from './replaced-hosts.js';
 import { securityNotes } from './security-notes.js';
 import { reviewClientTrust } from '../security/client-trust.js';
+import { reviewProviderCa } from '../security/oauth.js';
 import { flatMapWithFacts } from '../../../model/queries/instances.js';
 
 /** The stages before and after those that provision plans for every generation. */
 function surroundProvision(observed: ObservedCluster) {
   const { resolved, facts } = observed;
-  const reviews = [reviewListenerCertificates(resolved, facts), reviewClientTrust(resolved.trust)];
+  const reviews = [reviewListenerCertificates(resolved, facts), reviewClientTrust(resolved.trust), reviewProviderCa(resolved.trust)];
   return {
     before: planFeatureFloor(observed),
     after: listenerCleanupStages(resolved, facts),

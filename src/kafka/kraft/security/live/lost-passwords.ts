@@ -5,7 +5,7 @@ import { defineClusterDataSource } from '../../../../model/checks/check.js';
 import { ops, remedy } from '../../../../model/checks/remedy.js';
 import type { LiveCluster } from '../../../../model/live.js';
 import { removedPrincipalsOf } from '../../../../model/queries/issued-certificates.js';
-import { hasCertificate, hasPassword, SCRAM_SETTINGS } from '../../../../model/queries/users.js';
+import { isPasswordPrincipal, userPrincipalOf, hasPassword, SCRAM_SETTINGS } from '../../../../model/queries/users.js';
 import type { ResolvedCluster } from '../../../../model/resolved.js';
 import { poll } from '../../../../util/poll.js';
 import { readAccessByBroker, type AccessByBroker } from '../../../live/broker-access.js';
@@ -55,7 +55,7 @@ export const lostPasswordsSource = defineClusterDataSource<LostPasswords>({
     if (users === null || resolved.cluster.access === 'open') return NO_LOST_PASSWORDS;
     const [current, security] = await Promise.all([context.once(metadata), context.once(usersAndAclsSource)]);
     if (security === null) return NO_LOST_PASSWORDS;
-    const declared = resolved.cluster.users.filter((user) => !hasCertificate(user)).map(({ name }) => name);
+    const declared = resolved.cluster.users.map(userPrincipalOf).filter(isPasswordPrincipal);
     const unread: string[] = [];
     // The history is read before the brokers, so that a password that is set in between does not count as lost.
     const absent = declared.filter((name) => !hasPassword(name, security));
