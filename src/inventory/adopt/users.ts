@@ -33,7 +33,7 @@ interface Principal {
 
 const USER = 'User:';
 const RATES = ['producer_byte_rate', 'consumer_byte_rate'];
-const RESTORE_ACLS = '"fams-ops restore --acls"';
+const RESTORE_ACLS = '"fams-ops restore DIR --acls"';
 
 const isPlainRate = ([key, value]: readonly [string, number | null]): boolean =>
   RATES.includes(key) && value !== null && Number.isInteger(value) && value >= 1 && value < 1e12;

@@ -1,5 +1,15 @@
 import type { Finding } from '../../../model/check.js';
-import { attributeToHostOutage, check, CLUSTER_FINDING_TARGET, crit, ok, ops, remedy, warn } from '../../../model/checks/check.js';
+import {
+  attributeToHostOutage,
+  check,
+  CLUSTER_FINDING_TARGET,
+  conditional,
+  crit,
+  ok,
+  ops,
+  remedy,
+  warn,
+} from '../../../model/checks/check.js';
 import type { Cluster, HostName } from '../../../model/cluster.js';
 import { credentialOf } from '../../../model/queries/users.js';
 import { escapeInvisibleChars } from '../../../util/text.js';
@@ -43,6 +53,6 @@ function judgeBroker(host: HostName, { hasKeys, ageMs, problem }: SigningKeyStat
     );
   }
   if (problem === null) return ok(target, 0, 'has the current signing keys');
-  const fix = remedy`Check that ${host} reaches the provider. After a change of oauth.issuer, or of oauth.ca for a private CA, run ${ops.provision}. The broker keeps trying by itself.`;
+  const fix = remedy`Check that ${host} reaches the provider. After a change of oauth.issuer, or of oauth.ca for a private CA, run ${conditional(ops.provision)}. The broker keeps trying by itself.`;
   return report(target, 1, `cannot refresh the signing keys, so ${effect}: ${escapeInvisibleChars(problem)}`, fix);
 }

@@ -223,7 +223,7 @@ describe('--command-config', () => {
   it('names the conversion for a JKS truststore', async () => {
     writeFileSync(join(dir, 'trust.jks'), Buffer.from('feedfeed', 'hex'));
     await expect(read('security.protocol=SSL\nssl.truststore.location=trust.jks')).rejects.toMatchObject({
-      todo: [expect.stringContaining('keytool -list -rfc')],
+      todo: [expect.stringContaining('keytool -list -rfc'), expect.stringContaining('ssl.truststore.location')],
     });
   });
 });
