@@ -2,8 +2,7 @@
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { fileURLToPath } from 'node:url';
-import { combineAbortSignals } from '../util/signals.js';
-import { AppError } from '../errors/app-error.js';
+import { AppError, hasErrorCode } from '../errors/app-error.js';
 import { MAX_UNPACKED_BYTES } from './archive/entry-rules.js';
 import { toInterruptedIfAborted, bundleMissingError } from './errors.js';
 
@@ -18,20 +17,47 @@ export interface DownloadOptions {
 }
 
 const todo = (key: string): readonly string[] => [
-  'Check the URL and the network. Proxy environment variables are ignored.',
+  'Check the URL and the network, and HTTPS_PROXY and NO_PROXY. A private CA goes into NODE_EXTRA_CA_CERTS.',
   `Or download it yourself and set ${key} to its path.`,
 ];
 
 /** Omits the credentials and the query string, which may contain a signature. */
 export const redactUrl = (url: URL): string => `${url.protocol}//${url.host}${url.pathname}`;
 
-/** @throws AppError BUNDLE_MISSING with the HTTP status or the network error */
+const ATTEMPTS = 3;
+
+/** Starts again if the connection is cut, because not every server has range requests. @throws AppError BUNDLE_MISSING */
 export async function download(url: URL, to: string, options: DownloadOptions): Promise<void> {
-  const { signal, progress, detail, key, idleTimeoutMs = 30_000 } = options;
+  const { signal, progress, key } = options;
   const name = redactUrl(url);
+  for (let attempt = 1; ; attempt += 1) {
+    const failure = await downloadOnce(url, to, options);
+    if (failure === null) return;
+    const { reason, isCut, cause } = failure;
+    if (!isCut || attempt === ATTEMPTS || signal?.aborted === true) {
+      const error = bundleMissingError(`Could not download the archive: ${reason}`, { file: name }, todo(key), cause);
+      throw toInterruptedIfAborted(error, signal, `Downloading ${name}`);
+    }
+    progress(`The download was cut (${reason}); starting again`);
+  }
+}
+
+interface Failure {
+  readonly reason: string;
+  readonly isCut: boolean;
+  readonly cause: unknown;
+}
+
+const CUT_CODES = ['UND_ERR_SOCKET', 'UND_ERR_RES_CONTENT_LENGTH_MISMATCH', 'ECONNRESET', 'EPIPE'];
+
+async function downloadOnce(url: URL, to: string, options: DownloadOptions): Promise<Failure | null> {
+  const { signal, progress, detail, idleTimeoutMs = 30_000 } = options;
+  // Node's own fetch ignores the proxy variables.
+  const { EnvHttpProxyAgent, fetch } = await import('undici');
   const idle = new AbortController();
   const timer = setTimeout(() => idle.abort(), idleTimeoutMs);
-  const combinedSignal = combineAbortSignals(idle.signal, signal);
+  // On Node 20, undici cannot read the listener limit of a signal from combineAbortSignals.
+  const combinedSignal = AbortSignal.any(signal === undefined ? [idle.signal] : [idle.signal, signal]);
   let received = 0;
   const trackProgress = async function* (chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
     for await (const chunk of chunks) {
@@ -42,17 +68,22 @@ export async function download(url: URL, to: string, options: DownloadOptions): 
       yield chunk;
     }
   };
+  let dispatcher: InstanceType<typeof EnvHttpProxyAgent> | undefined;
   try {
-    const response = await fetch(url, { signal: combinedSignal, headers: { 'accept-encoding': 'identity' } });
+    // Many proxies allow a tunnel only to port 443, so plain HTTP goes without one.
+    dispatcher = new EnvHttpProxyAgent({ proxyTunnel: false });
+    const response = await fetch(url, { dispatcher, signal: combinedSignal, headers: { 'accept-encoding': 'identity' } });
     if (!response.ok || response.body === null) throw new Error(`the server returned ${response.status} ${response.statusText}`.trim());
-    progress(`Downloading ${name}${sizeSuffix(response)}`);
-    await pipeline(response.body, trackProgress, createWriteStream(to, { flags: 'wx' }), { signal: combinedSignal });
-  } catch (error) {
-    const reason = idle.signal.aborted ? `no data for ${idleTimeoutMs / 1000} s after receiving ${received} bytes` : reasonOf(error);
-    const failure = bundleMissingError(`Could not download the archive: ${reason}`, { file: name }, todo(key), error);
-    throw toInterruptedIfAborted(failure, signal, `Downloading ${name}`);
+    progress(`Downloading ${redactUrl(url)}${sizeSuffix(response.headers.get('content-length'))}`);
+    await pipeline(response.body, trackProgress, createWriteStream(to), { signal: combinedSignal });
+    return null;
+  } catch (cause) {
+    if (idle.signal.aborted)
+      return { reason: `no data for ${idleTimeoutMs / 1000} s after receiving ${received} bytes`, isCut: received > 0, cause };
+    return { reason: reasonOf(cause), isCut: cause instanceof Error && hasErrorCode(cause.cause, ...CUT_CODES), cause };
   } finally {
     clearTimeout(timer);
+    await dispatcher?.destroy();
   }
 }
 
@@ -80,8 +111,8 @@ export function parseDownloadUrl(text: string, key: string): URL {
 
 const megabytes = (bytes: number): string => (bytes / 1e6).toFixed(1);
 
-function sizeSuffix(response: Response): string {
-  const bytes = Number(response.headers.get('content-length') ?? 0);
+function sizeSuffix(contentLength: string | null): string {
+  const bytes = Number(contentLength);
   return bytes > 0 ? ` (${megabytes(bytes)} MB)` : '';
 }
 

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { download } from '../../../src/bundle/download.js';
 import { obtainBundle } from '../../../src/bundle/obtain.js';
 import { kafkaProduct } from '../../../src/bundle/products/kafka.js';
@@ -96,6 +96,26 @@ describe('a URL', () => {
       advice: expect.stringContaining('set kafka.bundle to its path') as string,
     });
     expect((await failure(obtain('http://127.0.0.1:1024/x', scratch()))).message).toContain('ECONNREFUSED');
+  });
+
+  it('is downloaded again from its start if the connection is cut', async () => {
+    const { url, asked: requests } = await serve((_, response) => {
+      response.writeHead(200, { 'content-length': BYTES.length });
+      if (requests.length < 3) response.write(BYTES.subarray(0, 50), () => response.destroy());
+      else response.end(BYTES);
+    });
+    expect(readFileSync((await obtain(url, scratch())).bundle.archive).equals(BYTES)).toBe(true);
+  });
+
+  it('goes through the proxy, unless NO_PROXY names its host', async () => {
+    const [proxy, server] = [await serve((_, response) => response.end(BYTES)), await serve((_, response) => response.end(BYTES))];
+    onTestFinished(() => void vi.unstubAllEnvs());
+    vi.stubEnv('http_proxy', proxy.url);
+    for (const exceptions of ['other.example', '127.0.0.1']) {
+      vi.stubEnv('no_proxy', exceptions);
+      await obtain(`${server.url}/${exceptions}`, scratch());
+    }
+    expect([proxy.asked, server.asked]).toEqual([[`${server.url}/other.example`], ['/127.0.0.1']]);
   });
 
   it('is rejected if a captive portal responds with an HTML page', async () => {
