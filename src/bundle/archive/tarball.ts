@@ -16,8 +16,17 @@ export interface TarFile {
 const REPRODUCIBLE = { mtime: new Date('2015-03-11T00:00:00Z'), dirMode: 0o755 };
 const BLOCK_BYTES = 512;
 
-export async function writeTarball(to: string, top: string, files: readonly TarFile[]): Promise<void> {
-  await pipeline(tarBytes(top, files, REPRODUCIBLE), createGzip(), createWriteStream(to, { flags: 'wx' }));
+/** `stored` suits jars, which gzip takes long to shrink by a tenth. */
+export type Compression = 'stored' | 'compressed';
+
+export async function writeTarball(
+  to: string,
+  top: string,
+  files: readonly TarFile[],
+  compression: Compression = 'compressed',
+): Promise<void> {
+  const gzip = createGzip(compression === 'stored' ? { level: 0, chunkSize: 1 << 20 } : {});
+  await pipeline(tarBytes(top, files, REPRODUCIBLE), gzip, createWriteStream(to, { flags: 'wx' }));
 }
 
 /** Builds the archive in memory; use it only for small ones. */

@@ -14,6 +14,9 @@ const IDLE_TIMEOUT_MS = 5 * 60_000;
  */
 const MAVEN_3_RESOLUTION = '-Dmaven.resolver.dependencyManagerTransitivity=false';
 
+/** A short run would spend most of its CPU time in the optimising compiler. The user's own options come later, and win. */
+const SHORT_RUN_FLAGS = '-XX:TieredStopAtLevel=1';
+
 export interface MavenOptions {
   /** What Maven is run for, as a verb phrase for messages: `fetch the jars`. */
   readonly purpose: string;
@@ -51,7 +54,10 @@ export async function runMavenOnce(args: readonly string[], cwd: string, options
   const { execa } = await import('execa');
   const result = await execa('mvn', [MAVEN_3_RESOLUTION, ...args], {
     cwd,
-    env: Object.fromEntries(secretVariables.map((name) => [name, undefined])),
+    env: {
+      ...Object.fromEntries(secretVariables.map((name) => [name, undefined])),
+      MAVEN_OPTS: `${SHORT_RUN_FLAGS} ${process.env['MAVEN_OPTS'] ?? ''}`,
+    },
     stdin: 'ignore',
     stdout: onLine,
     stderr: onLine,
