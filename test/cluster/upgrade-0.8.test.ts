@@ -1,4 +1,4 @@
-// The calculator of fams-ops 0.8.0 keeps its totals when it gets the keys for a real site.
+// A cluster that fams-ops 0.8.0 runs through sudo keeps its records, and its calculator its totals, also with the keys for a real site.
 import { beforeAll, expect, it } from 'vitest';
 import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
 import { LATE_BATCHES } from '../support/bed/fams.js';
@@ -8,10 +8,16 @@ import { TOPIC, type StreamingGeneration } from '../support/bed/streaming-genera
 import { listed, recount } from '../support/clients/recount.js';
 
 const RELEASE = '59f59ff6';
+const ADD_ADMIN = `
+  useradd -m -s /bin/bash -p '*' admin; cp -r /home/fams/.ssh /home/admin; chown -R admin /home/admin
+  echo 'admin ALL=(fams) NOPASSWD: ALL' >/etc/sudoers.d/admin`;
 
 const options = ({ voter }: StreamingGeneration): ClusterOptions => ({
   hosts: 1,
+  rootfs: 'sudo',
+  debian: 13,
   inventory: {
+    ssh: { user: 'admin', runAs: 'fams' },
     hosts: hostsWith([voter, 'kafka'], [STREAMING_ROLES]),
     streaming: { producer: { every: '200ms', messages: [20, 40] }, calculator: { top: 200, interval: '2s', cores: 1 } },
   },
@@ -20,7 +26,7 @@ const options = ({ voter }: StreamingGeneration): ClusterOptions => ({
   needs: releaseAvailable(RELEASE),
 });
 
-describeGenerations('upgrade from 0.8.0', options, ({ bed, fams, stream }) => {
+describeGenerations('upgrade from 0.8.0', options, ({ bed, generation, fams, faults, stream }) => {
   async function launchIn(zone: string): Promise<void> {
     await fams.writeInventory({
       streaming: {
@@ -31,7 +37,23 @@ describeGenerations('upgrade from 0.8.0', options, ({ bed, fams, stream }) => {
     await fams.succeedDespite(LATE_BATCHES, 'launch');
   }
 
-  beforeAll(() => deployWithRelease(RELEASE, bed, fams).then(() => undefined), 600_000);
+  beforeAll(async () => {
+    await faults.root(1, ['sh', '-ec', ADD_ADMIN]);
+    await deployWithRelease(RELEASE, bed, fams);
+  }, 600_000);
+
+  it('provision restarts only the broker of Kafka 4, under the running calculator', async () => {
+    const before = await fams.processes();
+    const restarts = generation.voter === 'controller' ? ['kafka'] : [];
+    await fams.succeedDespite(
+      [...LATE_BATCHES, 'host.config', 'host.bundle'],
+      'provision',
+      ...restarts.flatMap(() => ['--allow', 'downtime']),
+    );
+    const changed = (await fams.processes()).filter((line) => !before.includes(line)).map((line) => line.split(' ')[1]);
+    expect(changed.filter((component) => ['kafka', generation.voter].includes(component ?? ''))).toEqual(restarts);
+    expect((await fams.run('plan')).result.actions).toEqual([]);
+  });
 
   it('keeps the totals of the samples', async () => {
     const { epoch } = await stream.listOf('samples', ({ records }) => records > 0 || 'none');
