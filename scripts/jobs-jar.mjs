@@ -1,14 +1,17 @@
-// Builds the jobs jar if its sources changed. Only `launch` needs the jar, so missing Maven, JDK or network access is just a one-line
-// warning. A compilation error fails the build.
+// Builds the jar of the default example if its sources changed. Only `launch` needs it, so missing Maven, JDK or network access is just a
+// one-line warning, while a compilation error fails the build. A package needs every jar.
 import { cacheDirectory } from '../dist/bundle/cache.js';
-import { obtainJobsJar } from '../dist/bundle/jobs-jar.js';
+import { obtainJobsJar, packageJars } from '../dist/bundle/jobs-jar.js';
+import { isPackaging } from './packaging.mjs';
 import { createProgress } from './progress.mjs';
 
 const { log, detail } = createProgress();
+const options = { offline: false, cacheDir: cacheDirectory(process.env), progress: log, detail };
 try {
-  await obtainJobsJar({ offline: false, cacheDir: cacheDirectory(process.env), progress: log, detail });
+  await (isPackaging() ? packageJars(options) : obtainJobsJar(options));
 } catch (error) {
-  const compiles = !error.message.includes('COMPILATION ERROR');
-  log(`Could not build the jobs jar. ${error.message}. ${error.todo?.[0] ?? ''}`);
-  process.exitCode = compiles ? 0 : 1;
+  log(
+    `${isPackaging() ? 'error: Cannot package fams-ops without its jars' : 'Could not build the jobs jar'}. ${error.message}. ${error.todo?.[0] ?? ''}`,
+  );
+  process.exitCode = isPackaging() || error.message.includes('COMPILATION ERROR') ? 1 : 0;
 }

@@ -3,23 +3,16 @@
 import { cacheDirectory } from '../dist/bundle/cache.js';
 import { extractProtocolSchemas } from '../dist/bundle/messages.js';
 import { protocolSchemaNames } from '../dist/wire/kafka-4/names.js';
+import { isPackaging } from './packaging.mjs';
 import { createProgress } from './progress.mjs';
-import { findInPath } from './tools.mjs';
 
 const { log, detail } = createProgress();
-
-function schemasRequired() {
-  const { npm_lifecycle_event: event, npm_command: command } = process.env;
-  if (event !== 'prepack' && event !== 'prepare') return false;
-  // Allow an install from git without Maven: it still works for Kafka 0.8.2.1 with a local release archive (`kafka.bundle`).
-  return command === 'pack' || command === 'publish' || findInPath('mvn') !== undefined;
-}
 
 try {
   await extractProtocolSchemas(protocolSchemaNames, { cacheDir: cacheDirectory(process.env), progress: log, detail });
 } catch (error) {
   const cause = [error.message, ...(error.todo ?? [])].join('\n  ');
-  if (schemasRequired()) {
+  if (isPackaging()) {
     log(`error: Cannot package fams-ops without the Kafka 4 protocol schemas (protocol/messages.json).\n  ${cause}`);
     process.exitCode = 1;
   } else log(`warning: The Kafka 4 protocol schemas are missing, so this build cannot operate Kafka 4.\n  ${cause}`);

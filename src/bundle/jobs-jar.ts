@@ -18,7 +18,8 @@ import { sha256 } from '../util/sha256.js';
 /** Folder in jobs/ for one Spark generation. Shared sources are in jobs/common. */
 export type SparkJobsModule = 'spark-1.3' | 'spark-4';
 
-export type JavaModule = SparkJobsModule | 'connect' | 'oauth';
+const JAVA_MODULES = ['spark-1.3', 'spark-4', 'connect', 'oauth'] as const;
+export type JavaModule = (typeof JAVA_MODULES)[number];
 
 const JOBS_DIR = fileURLToPath(packageFileUrl('jobs/'));
 const SOURCES = join('src', 'main');
@@ -74,17 +75,34 @@ async function packJar({ path }: JobsJar, identity: SoftwareArchiveIdentity, opt
 export async function obtainJobsJar(options: ObtainBundleOptions, module: JavaModule = 'spark-1.3', jobsDir = JOBS_DIR): Promise<JobsJar> {
   const sources = digestOfSources(module, jobsDir);
   const path = jarPathOf(module, jobsDir, sources, options.cacheDir);
-  const savedStamp = await readFile(stampPathOf(path), 'utf8').catch(() => '');
-  const existing = await readFile(path).catch(() => null);
-  if (existing !== null && savedStamp === stampText(sources, sha256(existing)))
-    return { path, sha256: sha256(existing), bytes: existing.length };
+  const existing = (await findJar(packagedJarPath(module, jobsDir), sources)) ?? (await findJar(path, sources));
+  if (existing !== null) return existing;
   if (options.offline)
     throw bundleMissingError(
       `The jobs jar (${path}) is missing or out of date, and --offline prevents the downloads needed to build it`,
       {},
       ['Run "fams-ops bundle" once with network access.'],
     );
-  const built = await build(module, jobsDir, options);
+  return saveJar(path, sources, await build(module, jobsDir, options));
+}
+
+/** Puts the jar of every module where the npm package has it, so that an installed fams-ops never compiles. Throws like obtainJobsJar. */
+export async function packageJars(options: ObtainBundleOptions): Promise<void> {
+  for (const module of JAVA_MODULES) {
+    const { path } = await obtainJobsJar(options, module);
+    const packaged = packagedJarPath(module, JOBS_DIR);
+    if (path !== packaged) await saveJar(packaged, digestOfSources(module, JOBS_DIR), await readFile(path));
+  }
+}
+
+/** Null unless the jar is intact and was built from these sources. */
+async function findJar(path: string, sources: string): Promise<JobsJar | null> {
+  const stamp = await readFile(stampPathOf(path), 'utf8').catch(() => '');
+  const jar = await readFile(path).catch(() => null);
+  return jar !== null && stamp === stampText(sources, sha256(jar)) ? { path, sha256: sha256(jar), bytes: jar.length } : null;
+}
+
+async function saveJar(path: string, sources: string, built: Buffer): Promise<JobsJar> {
   try {
     await mkdir(join(path, '..'), { recursive: true });
     await writeFileAtomically(path, built);
@@ -96,13 +114,12 @@ export async function obtainJobsJar(options: ObtainBundleOptions, module: JavaMo
   return { path, sha256: sha256(built), bytes: built.length };
 }
 
-/**
- * The package ships the Spark 1.3 jar in the module's `target`. The Spark 4 jar is built by the first `launch` that needs it and is stored
- * in the cache, because the user may not have write access to the package.
- */
+const packagedJarPath = (module: JavaModule, jobsDir: string): string => join(jobsDir, module, 'target', JAR);
+
+/** In a clone, the build makes the Spark 1.3 jar. Each other jar is built by the first command that needs it, and goes into the cache. */
 const jarPathOf = (module: JavaModule, jobsDir: string, sources: string, cacheDir: string): string =>
   module === 'spark-1.3'
-    ? join(jobsDir, module, 'target', JAR)
+    ? packagedJarPath(module, jobsDir)
     : join(cacheDir, `${SPARK_JOBS_BUNDLE.directory}-${module}-${sources.slice(0, 32)}.jar`);
 
 /** Builds in a temporary directory so that concurrent builds do not conflict. */

@@ -12,6 +12,7 @@ import { CliSandbox, parseDocument } from './cli-process.js';
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 /** The tools that build the protocol schemas and the jar. */
 const NEEDS_BUILD_TOOLS = { tags: ['mvn', 'javac'] };
+const JAVA_MODULES = readdirSync(join(ROOT, 'jobs')).filter((name) => name !== 'common');
 const LOCK_FILE = z.object({
   packages: z.record(z.string(), z.object({ dev: z.boolean().default(false), hasInstallScript: z.boolean().default(false) })),
 });
@@ -31,7 +32,11 @@ let packed: Packed | undefined;
 beforeAll(() => {
   sandbox = new CliSandbox();
   folder = mkdtempSync(join(tmpdir(), 'fams-pack-'));
-  // Skip prepack, which would build again.
+  // Of prepack, only this step is not part of the build. Without the tools it fails, and the tests that need the jars are skipped.
+  spawnSync(process.execPath, ['scripts/jobs-jar.mjs'], {
+    cwd: ROOT,
+    env: { ...process.env, npm_lifecycle_event: 'prepack', npm_command: 'pack' },
+  });
   const output = execFileSync('npm', ['pack', '--ignore-scripts', '--json', '--pack-destination', folder], { cwd: ROOT, encoding: 'utf8' });
   packed = (JSON.parse(output) as readonly Packed[])[0];
   execFileSync('tar', ['-xzf', join(folder, packed?.filename ?? ''), '-C', folder]);
@@ -40,7 +45,7 @@ beforeAll(() => {
     mkdirSync(join(folder, 'package/node_modules', name, '..'), { recursive: true });
     symlinkSync(join(ROOT, 'node_modules', name), join(folder, 'package/node_modules', name));
   }
-});
+}, 900_000);
 afterAll(() => {
   sandbox.remove();
   rmSync(folder, { recursive: true, force: true });
@@ -52,7 +57,7 @@ describe('the package', () => {
   it('contains the licence, changelog, inventory schema, jar and protocol schemas, but no TypeScript or tests', NEEDS_BUILD_TOOLS, () => {
     const paths = packed?.files.map(({ path }) => path) ?? [];
     const required = ['LICENSE', 'CHANGELOG.md', 'README.md', 'inventory/schema.json', 'dist/fams-ops.fish'];
-    const generated = ['jobs/spark-1.3/target/fams-jobs.jar', 'protocol/messages.json', 'protocol/NOTICE'];
+    const generated = [...JAVA_MODULES.map((module) => `jobs/${module}/target/fams-jobs.jar`), 'protocol/messages.json', 'protocol/NOTICE'];
     expect(paths).toEqual(expect.arrayContaining([...required, ...generated]));
     expect(paths.filter((path) => /^(?:src|test|scripts|bench|node_modules)\/|\.ts$|\.stamp|^jobs\/.*\/test\//.test(path))).toEqual([]);
   });
@@ -185,5 +190,14 @@ describe('a clone in which the protocol schemas cannot be fetched', () => {
     cpSync(join(ROOT, 'protocol'), join(clone, 'protocol'), { recursive: true });
     const { status, stderr } = npm('absent', ['pack', '--dry-run']);
     expect([status, stderr]).toEqual([0, expect.stringContaining('protocol/messages.json')]);
+  });
+
+  it('is not packed if a jar cannot be built', NEEDS_BUILD_TOOLS, () => {
+    rmSync(join(clone, 'jobs'));
+    cpSync(join(ROOT, 'jobs'), join(clone, 'jobs'), { recursive: true, filter: (path) => !path.endsWith('oauth/target') });
+    expect(npm('failing', ['pack', '--dry-run'])).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining('without its jars') as string,
+    });
   });
 });

@@ -1,7 +1,7 @@
-// Installs the package from a git URL with npm, as a dependency and globally, and from its tarball. An install from git takes minutes,
+// Installs fams-ops from a git URL, as a dependency and globally, from its npm tarball and from its archive. An install from git takes minutes,
 // because npm also installs the compiler and the other dev dependencies.
 import { execFile, execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,6 +9,9 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
 import { LATE_BATCHES, Fams } from '../support/bed/fams.js';
+import { findInPath } from '../../scripts/tools.mjs';
+import { inventoryText } from '../support/bed/inventory.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const TIMEOUT_MS = 1_200_000;
@@ -60,7 +63,7 @@ describeCluster('npm install', { hosts: 3, deploy: 'nothing', needs }, ({ bed, k
   });
 
   async function pack(): Promise<string> {
-    const { stdout } = await run('npm', ['pack', '--ignore-scripts', '--silent', '--pack-destination', folder], { cwd: ROOT, env });
+    const { stdout } = await run('npm', ['pack', '--silent', '--pack-destination', folder], { cwd: ROOT, env });
     return join(folder, stdout.trim().split('\n').at(-1) ?? '');
   }
 
@@ -79,5 +82,26 @@ describeCluster('npm install', { hosts: 3, deploy: 'nothing', needs }, ({ bed, k
     expect(await kcat.consume('user-behavior-topic')).toEqual([source]);
     await installed.succeedDespite(LATE_BATCHES, 'launch');
     await installed.succeed('destroy', '--data', '--confirm', 'fams');
+  });
+
+  it('builds an archive that provisions and launches without Node, Java, Maven or a cache', { timeout: TIMEOUT_MS }, async () => {
+    const archive = (await run('npm', ['run', '--silent', 'archive', '--', '--output', folder], { cwd: ROOT, env })).stdout.trim();
+    const home = join(folder, 'any where');
+    mkdirSync(join(home, 'tools'), { recursive: true });
+    await run('sha256sum', ['-c', `${archive}.sha256`], { cwd: folder });
+    await run('tar', ['-xzf', archive, '-C', home, '--strip-components=1']);
+    for (const tool of ['readlink', 'mkdir', 'ln']) symlinkSync(findInPath(tool) ?? tool, join(home, 'tools', tool));
+    const installed = new Fams(bed, 'fams', '/usr/bin/env');
+    const variables = [`PATH=${home}/tools`, `XDG_CACHE_HOME=${home}/cache`];
+    const argvOf = installed.argv.bind(installed);
+    installed.usesLauncher = true;
+    installed.argv = (...args) => argvOf(...variables, join(home, 'bin/fams-ops'), ...args);
+    await installed.writeText(inventoryText({ cluster: 'fams', ssh: { identityFile: bed.keyFile }, hosts: [1] }, KAFKA_4.settings));
+    await installed.succeed('provision');
+    await installed.succeed('verify');
+    await installed.succeedDespite(LATE_BATCHES, 'launch');
+    await installed.succeed('destroy', '--data', '--confirm', 'fams');
+    await installed.write([1]);
+    await installed.succeed('bundle', '--offline');
   });
 });

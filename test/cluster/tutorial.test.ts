@@ -52,7 +52,7 @@ describeCluster('a new user', options, ({ bed }) => {
     await follow(...step('3. Add a topic and a user'));
     await workstation.run('cat >app.cjs', 'kafka', step('4. Write a record from an application', 'js').join(''));
     // The machine has no npm, so the application gets the copy of kafkajs that fams-ops depends on.
-    const install = 'mkdir node_modules && cp -r ~/offline-kit/lib/node_modules/fams-ops/node_modules/kafkajs node_modules/';
+    const install = 'mkdir node_modules && cp -r ~/fams-ops-*/lib/node_modules/kafkajs node_modules/';
     expect(await follow(step('4. Write a record from an application').join('').replace('npm install kafkajs', install))).toContain(RECORD);
   });
 

@@ -1,5 +1,5 @@
 // The machine of a new user: a test bed host with systemd and sudo, but without Java, Maven or a route to the internet.
-import { mkdtemp, readFile, mkdir, writeFile } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
@@ -23,14 +23,16 @@ export class Workstation {
     [this.bed, this.host] = [bed, host];
   }
 
-  /** Boots the machine, and installs the package as docs/offline.md describes. */
+  /** Boots the machine, and installs the archive as docs/offline.md describes. It also gets Node, for the tutorial's application. */
   async install(inventory: string): Promise<void> {
     const [whileConnected = '', whileOffline = ''] = manualBlocks('offline.md', 'sh');
-    const [kit] = await Promise.all([this.buildKit(whileConnected, inventory), this.bed.boot(this.host, { rootfs: 'workstation' })]);
-    const setUp = `${REMOVE_APT_SOURCES}; echo 'fams ALL=NOPASSWD: ALL' >/etc/sudoers.d/fams; cd /usr/local/bin; cat >node; chmod +x node`;
-    await this.bed.exec(this.host, ['sh', '-ec', setUp], { input: await readFile(process.execPath) });
-    await this.run('mkdir kafka && cat >offline-kit.tgz', '.', kit);
+    const [dir] = await Promise.all([this.buildArchive(whileConnected, inventory), this.bed.boot(this.host, { rootfs: 'workstation' })]);
+    await this.bed.exec(this.host, ['sh', '-ec', `${REMOVE_APT_SOURCES}; echo 'fams ALL=NOPASSWD: ALL' >/etc/sudoers.d/fams`]);
+    await this.run('mkdir kafka inventory && cat >inventory/fams.yaml', '.', inventory);
+    for (const name of (await readdir(dir)).filter((file) => file.startsWith('fams-ops-')))
+      await this.run(`cat >${name}`, '.', await readFile(join(dir, name)));
     await this.run(whileOffline, '.');
+    await this.run('sudo cp fams-ops-*/libexec/node /usr/local/bin/', '.');
   }
 
   /** Runs a script as the user, and rejects at the first command that fails. @returns its output */
@@ -51,18 +53,12 @@ export class Workstation {
     return alertsSchema.parse(JSON.parse(stdout)).data.alerts.map(({ labels }) => labels.alertname);
   }
 
-  private async buildKit(script: string, inventory: string): Promise<Uint8Array> {
+  /** @returns the directory with the archive and its checksum */
+  private async buildArchive(script: string, inventory: string): Promise<string> {
     const cwd = await mkdtemp(join(this.bed.dir, 'connected-'));
     await mkdir(join(cwd, 'inventory'));
     await writeFile(join(cwd, 'inventory', 'fams.yaml'), inventory);
-    await execa('npm', ['pack', '--ignore-scripts', '--pack-destination', cwd], { cwd: ROOT });
-    const env = {
-      // scripts/suites.mjs renames this variable.
-      NODE_EXTRA_CA_CERTS: process.env['NODE_EXTRA_CA_CERTS'] ?? process.env['FAMS_OPS_NPM_CA_CERTS'],
-      // The optional addons of ssh2 would download Node's headers.
-      npm_config_ignore_scripts: 'true',
-    };
-    await execa('bash', ['-ec', script], { cwd, env, timeout: TIMEOUT_MS });
-    return readFile(join(cwd, 'offline-kit.tgz'));
+    await execa('bash', ['-ec', script.replace('npm run', 'npm --prefix "$1" run'), 'bash', ROOT], { cwd, timeout: TIMEOUT_MS });
+    return cwd;
   }
 }
