@@ -89,6 +89,8 @@ export interface KafkaAdmin {
   readonly log: RecordLog;
   /** Compares the files of the replicas on the reachable hosts. Absent for a cluster without hosts that fams-ops can read. */
   readonly compareReplicas?: (metadata: ClusterMetadata) => Promise<ReplicaComparison>;
+  /** For when no broker answers. Absent on Kafka versions where a later start of a replica means nothing. */
+  readonly compareReplicaFiles?: () => Promise<ReplicaComparison>;
   /** Absent on Kafka versions whose followers serve no consumers. */
   readonly replica?: (broker: number, partition: PartitionId) => ReplicaReader;
   /** Null on Kafka versions without feature levels. */

@@ -3,7 +3,7 @@ import type { AclChange, CredentialsAndAcls, SuppliedPasswordState } from '../mo
 import type { UserQuota } from '../model/cluster.js';
 import type { Action } from '../model/plan/action.js';
 import type { Consequence, ConsequenceKind } from '../model/plan/consequence.js';
-import { aclsBeyond, coversAcl, describeAcls, subtractAcls, type UndeclaredPrincipal } from '../model/queries/acls.js';
+import { aclsBeyond, coversAcl, describeAcls, formatAcl, subtractAcls, type UndeclaredPrincipal } from '../model/queries/acls.js';
 import { isRetired } from '../model/queries/issued-certificates.js';
 import { describeQuota } from '../model/queries/quotas.js';
 import { describeCredential } from '../model/queries/users.js';
@@ -76,5 +76,25 @@ export function quotaConsequences(name: string, current: UserQuota, wanted: User
     isMuchLower('produce') || isMuchLower('consume'),
     'affects-clients',
     `user ${name}: its clients are throttled to ${describeQuota(wanted)} on each broker (now: ${describeQuota(current)})`,
+  );
+}
+
+/** A Deny ACL names one principal, and a user's new credential is another one. @param security without the ACLs that features own */
+export function escapedDenialConsequences(
+  { user, owner = user, toCreate }: AclChange,
+  security: CredentialsAndAcls,
+): readonly Consequence[] {
+  if (toCreate.length === 0 || security.acls.some((acl) => acl.user === user)) return [];
+  const former = [owner, ...Object.entries(security.owners ?? {}).flatMap(([principal, name]) => (name === owner ? principal : []))];
+  const denials = security.otherAcls.filter(({ permission }) => permission === 'Deny');
+  const existing = new Set(denials.map(formatAcl));
+  const escaped = denials.filter(
+    (acl) =>
+      former.some((principal) => acl.principal === `User:${principal}`) && !existing.has(formatAcl({ ...acl, principal: `User:${user}` })),
+  );
+  return consequenceIf(
+    escaped.length > 0,
+    'restores-access',
+    `user ${owner}: its ${describeCredential(user)} is not bound by "${formatList(escaped.map(formatAcl), 3)}". First create the same for User:${user} with kafka-acls.sh`,
   );
 }

@@ -13,9 +13,17 @@ import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import type { AclChange, CredentialsAndAcls } from '../model/acls.js';
 import { unmanagedAccessNotes } from './unmanaged-access.js';
 import { componentUsers, userPrincipalOf, describeCredential, TOKEN_PRINCIPAL_PREFIX } from '../model/queries/users.js';
-import { aclConsequences, hasConsequence, quotaConsequences, removalConsequences, withConsequences } from './access-consequences.js';
+import {
+  aclConsequences,
+  escapedDenialConsequences,
+  hasConsequence,
+  quotaConsequences,
+  removalConsequences,
+  withConsequences,
+} from './access-consequences.js';
 import { departedUserNotes, notRemovedNote, supersededCredentialNote } from './user-notes.js';
 import { planPasswords, type SuppliedPasswords } from './credentials.js';
+import { featureResourcesOf } from '../model/feature-resources.js';
 
 export const USERS_LATER = 'ACLs cannot be read yet; they will be compared once they are available.';
 
@@ -48,11 +56,18 @@ export function planUsers(
     planApplicationAccess(host, resolved, security.value),
     planPasswords(host, resolved.cluster, security.value, passwords),
   ];
-  const [actions, notes] = [plans.flatMap((plan) => plan.actions), plans.flatMap((plan) => plan.notes)];
+  const manual = featureResourcesOf(resolved).withoutOwnAccess(security.value);
+  const actions = plans.flatMap((plan) => plan.actions).map((action) => withEscapedDenials(action, manual));
+  const notes = plans.flatMap((plan) => plan.notes);
   return {
     stages: actions.length === 0 ? [] : [{ ...stage, actions }],
     notes: [...notes, ...unmanagedNotes],
   };
+}
+
+function withEscapedDenials(action: Action, security: CredentialsAndAcls): Action {
+  if (action.kind !== 'user-rights') return action;
+  return { ...action, ...withConsequences([...(action.consequences ?? []), ...escapedDenialConsequences(action.change, security)]) };
 }
 
 /** For a command that is about something else: leaves out what would take access away or bring retired access back, and names it. */

@@ -30,13 +30,14 @@ const cluster = new LocalCluster();
 const { sandbox } = cluster;
 const provider = new IdentityProvider(new CompanyCa(join(sandbox.dir, 'pki')), ['billing']);
 
+const oauth = (): object => ({ issuer: provider.issuer, audience: 'kafka', ca: 'pki/root.crt' });
+
 function writeInventory(changes: object = {}): void {
   const kafka = { version: KAFKA_4.kafka.version, ...cluster.broker };
-  const oauth = { issuer: provider.issuer, audience: 'kafka', ca: 'pki/root.crt' };
   const topics = [{ name: 'orders', partitions: 1 }];
   sandbox.write(
     cluster.inventory,
-    stringify({ cluster: 'fams', ...cluster.settings, hosts: [cluster.address], kafka, oauth, topics, users: USERS, ...changes }),
+    stringify({ cluster: 'fams', ...cluster.settings, hosts: [cluster.address], kafka, oauth: oauth(), topics, users: USERS, ...changes }),
   );
 }
 
@@ -75,7 +76,7 @@ async function clientConfig(format: string, file: string): Promise<void> {
   sandbox.write(file, text.replace('CLIENT_ID', 'billing').replace('CLIENT_SECRET', CLIENT_SECRET));
 }
 
-describe('OAuth logins', { timeout: 300_000 }, () => {
+describe('OAuth logins', { timeout: 600_000 }, () => {
   beforeAll(async () => {
     await provider.start();
     sandbox.write('password', 'a-password');
@@ -154,6 +155,39 @@ describe('OAuth logins', { timeout: 300_000 }, () => {
     expect(await keyFinding()).toMatch(/^warn: cannot refresh the signing keys.*Connection refused/);
     await provider.start();
     await expect.poll(keyFinding, PATIENCE).toMatch(/^ok/);
+  });
+
+  it('reports a wrong CA at once', async () => {
+    new CompanyCa(join(sandbox.dir, 'other'));
+    writeInventory({ oauth: { ...oauth(), ca: 'other/root.crt' } });
+    expect(JSON.stringify(await cluster.exitWith(3, 'provision'))).toContain('PKIX');
+    writeInventory();
+    await cluster.exitWith(0, 'provision');
+  });
+
+  it('reports a wrong audience, and ends a rolling restart at a wrong issuer', async () => {
+    writeInventory({ oauth: { ...oauth(), audience: 'other' } });
+    expect((await cluster.exitWith(0, 'provision', '--allow', 'downtime')).result?.['notes']).toContainEqual(
+      expect.stringContaining('for the audience kafka'),
+    );
+    await expect.poll(() => writeAs('billing').then(keyFinding), PATIENCE).toMatch(/^warn: .*audience "kafka" instead of "other"/);
+    writeInventory({ oauth: { ...oauth(), issuer: `${provider.issuer}/` } });
+    expect((await cluster.exitWith(1, 'provision', '--allow', 'downtime')).error?.what).toContain('no keys of the new oauth.issuer');
+    writeInventory();
+    await cluster.exitWith(0, 'provision', '--allow', 'downtime', '--yes');
+    expect(await writeAs('billing')).toBe('written');
+  });
+
+  it('asks before a token escapes the Deny ACL of a password', async () => {
+    const deny = (principal: string): Promise<string> =>
+      cluster.tool('acls', '--add', '--deny-principal', principal, '--operation', 'Write', '--topic', 'secret');
+    await deny('User:shop');
+    writeInventory({ users: [...USERS.slice(0, 2), { name: 'shop', oauth: true, write: ['*'] }] });
+    expect(await cluster.run('provision')).toMatchObject({ code: 2, stderr: expect.stringContaining('Deny User:shop Write') as unknown });
+    await deny('User:oauth:shop');
+    expect((await cluster.run('plan')).stdout).not.toContain('is not bound by');
+    await cluster.tool('acls', '--remove', '--force', '--topic', 'secret');
+    writeInventory();
   });
 
   it("keeps the provider's CA on a machine that lacks the file", async () => {

@@ -26,7 +26,7 @@ describe('topics tail with a schema registry', { timeout: 120_000 }, () => {
     const own = {
       access: 'open',
       kafka: { version: KAFKA_4_SOFTWARE.version, ...cluster.broker },
-      topics: [{ name: 'orders', partitions: 1 }],
+      topics: ['orders', 'times'].map((name) => ({ name, partitions: 1 })),
     };
     const schemaRegistry = { url: registry.url, user, passwordEnv: 'REGISTRY_PASSWORD', ca: 'pki/root.crt' };
     cluster.sandbox.write(
@@ -68,6 +68,22 @@ describe('topics tail with a schema registry', { timeout: 120_000 }, () => {
   it('searches the decoded text, and keeps all digits in JSON', async () => {
     const { stdout } = await tail('--json', '--grep', '-0.05', '--from', '0', '-n', '1');
     expect(stdout).toContain(`"key":-9007199254740993,"keySchemaId":2,"value":${AVRO},"valueSchemaId":3,"headers":[]}`);
+  });
+
+  it('tells a wrong path from a missing schema', async () => {
+    expect(await tail('--schema-registry', `${registry.url}/api`)).toMatchObject({
+      code: 3,
+      stderr: expect.stringContaining('another path') as unknown,
+    });
+  });
+
+  it('decodes a value after many keys that only look like schema ids', async () => {
+    const keys = Array.from({ length: 150 }, (_, i) => Buffer.of(0, 0, 1, i, 0, 0, 0, 0).toString('base64'));
+    const lines = keys.map((base64, i) =>
+      JSON.stringify({ key: { base64 }, value: i < 149 ? 'text' : { base64: Buffer.of(0, 0, 0, 0, 2, 14).toString('base64') } }),
+    );
+    await cluster.exitWith(0, 'topics', 'produce', 'times', cluster.sandbox.write('times.json', lines.join('\n')), '--input', 'json');
+    expect((await cluster.run('topics', 'tail', 'times', '-n', '150')).stdout).toMatch(/ => 7\n$/);
   });
 
   it('prints the bytes, and exits with 3, if the registry refuses the login', async () => {

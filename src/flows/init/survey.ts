@@ -15,7 +15,10 @@ export type SurveyOptions = ExternalClusterOptions & TopicSelection;
 
 const grant = (permission: string): string => `Use a login with ${permission}, delete this file, and run the command again.`;
 
-async function readTopics(cluster: ReadOnlyCluster, selection: TopicSelection): Promise<Pick<ClusterSurvey, 'topics' | 'unread'>> {
+async function readTopics(
+  cluster: ReadOnlyCluster,
+  selection: TopicSelection,
+): Promise<Pick<ClusterSurvey, 'topics' | 'defaults' | 'unread'>> {
   const all = (await cluster.metadata()).topics;
   const unmatched = unmatchedPatterns(
     selection.topics,
@@ -26,7 +29,7 @@ async function readTopics(cluster: ReadOnlyCluster, selection: TopicSelection): 
       todo: ['Check --topics, and that the login may describe the topics.'],
     });
   const selected = all.filter(({ name }) => isSelected(name, selection) && !KAFKA_INTERNAL_TOPICS.has(name));
-  const configs = await cluster.topicConfigs(selected);
+  const configs = await cluster.topicConfigs(all);
   const topics: SurveyedTopic[] = [];
   const failures: { name: string; reason: string }[] = [];
   for (const { name, partitions } of selected) {
@@ -49,7 +52,7 @@ async function readTopics(cluster: ReadOnlyCluster, selection: TopicSelection): 
     items: own.map(({ name }) => name),
     todo: 'Add them with their configs. Or remove the cause, delete this file, and run the command again.',
   }));
-  return { topics, unread };
+  return { topics, defaults: [...configs.values()].flatMap((read) => (read.ok ? [read.value.inherited ?? {}] : [])), unread };
 }
 
 /** Kafka leaves a topic out of its metadata without an error, but does refuse a request for it by name. */
@@ -75,9 +78,9 @@ async function hiddenTopics(
 /** Only reads. @throws AppError USAGE or HOST_UNREACHABLE */
 export async function surveyCluster(options: SurveyOptions, signal: AbortSignal): Promise<ClusterSurvey> {
   const { cluster, security } = await connectToExternalCluster(options, signal);
-  const { topics, unread: unreadTopics } = await readTopics(cluster, options);
+  const { topics, defaults, unread: unreadTopics } = await readTopics(cluster, options);
   const unread = [...unreadTopics];
-  if (security === null) return { topics, groups: [], acls: [], quotas: [], unread };
+  if (security === null) return { topics, defaults, groups: [], acls: [], quotas: [], unread };
   const orNull = <T>(read: Promise<T>, what: string, permission: string): Promise<T | null> =>
     read.catch((error: unknown) => {
       if (signal.aborted) throw error;
@@ -103,5 +106,5 @@ export async function surveyCluster(options: SurveyOptions, signal: AbortSignal)
     ? await cluster.groups().catch(() => null)
     : null;
   unread.push(...(await hiddenTopics(security, acls ?? [], options)));
-  return { topics, groups: groups?.groups.map(({ name }) => name) ?? [], acls, quotas: quotas ?? [], unread };
+  return { topics, defaults, groups: groups?.groups.map(({ name }) => name) ?? [], acls, quotas: quotas ?? [], unread };
 }

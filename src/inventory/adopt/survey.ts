@@ -15,6 +15,8 @@ export interface SurveyedTopic {
 
 export interface ClusterSurvey {
   readonly topics: readonly SurveyedTopic[];
+  /** The `inherited` of every topic that could be read, selected or not. */
+  readonly defaults: readonly Config[];
   readonly groups: readonly string[];
   /** Null if they could not be read. */
   readonly acls: readonly Acl[] | null;

@@ -53,12 +53,9 @@ function isAccepted(key: string, value: string, version: string): boolean {
   return Object.hasOwn(known, key) && !NOT_PORTABLE.test(key) && validateValue(key, value, known[key]) === undefined;
 }
 
-function adoptDefaults(
-  topics: readonly SurveyedTopic[],
-  version: string,
-): { readonly config: Config; readonly refused: readonly string[] } {
+function adoptDefaults(defaults: readonly Config[], version: string): { readonly config: Config; readonly refused: readonly string[] } {
   const changed = CARRIED_DEFAULTS.flatMap(([topicKey, brokerKey, ...formerDefaults]) => {
-    const value = mostFrequent(topics.flatMap(({ inherited }) => inherited[topicKey] ?? []));
+    const value = mostFrequent(defaults.flatMap((inherited) => inherited[topicKey] ?? []));
     const isDefault = value === null || [configDefsOf(version).topic[topicKey]?.default, ...formerDefaults].includes(value);
     return isDefault ? [] : [{ brokerKey, value, isAccepted: isAccepted(topicKey, value, version) }];
   });
@@ -91,7 +88,7 @@ export function adoptTopics(survey: ClusterSurvey, brokers: number, version: str
   const external = survey.topics.filter(({ name }) => !INTERNAL.test(name) && !isOwnName(name));
   const derived = new Set(external.filter((topic) => isDerived(topic, groups)));
   const adopted = external.filter((topic) => !derived.has(topic)).map((topic) => adoptTopic(topic, brokers, version));
-  const defaults = adoptDefaults(external, version);
+  const defaults = adoptDefaults(survey.defaults, version);
   return {
     topics: adopted.map(({ topic }) => topic),
     brokerConfig: defaults.config,
@@ -102,7 +99,12 @@ export function adoptTopics(survey: ClusterSurvey, brokers: number, version: str
         '"fams-ops restore" creates them with their records. If one of them is an ordinary topic, add it to topics.',
       ),
       ...differenceIfAny(
-        `Configs that the new cluster cannot take are left out`,
+        'These defaults of the old brokers are unknown, because no readable topic uses them',
+        CARRIED_DEFAULTS.flatMap(([topicKey, brokerKey]) => (survey.defaults.some((inherited) => topicKey in inherited) ? [] : brokerKey)),
+        "If the old brokers' config sets one, add it to kafka.config.",
+      ),
+      ...differenceIfAny(
+        'Configs that the new cluster cannot take are left out',
         [...defaults.refused, ...adopted.flatMap(({ refused }) => refused)],
         `The defaults of Kafka ${version} apply instead.`,
       ),

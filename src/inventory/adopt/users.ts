@@ -164,7 +164,7 @@ export function adoptUsers(
       ...differenceIfAny(
         'users cannot express ACLs for one host or for these principals',
         otherAcls.map(formatAcl),
-        `${RESTORE_ACLS} copies them.`,
+        `${RESTORE_ACLS} copies them. A user's name has only letters, digits and . _ -, so any other needs a new name, or a password from kafka-configs.sh.`,
       ),
       ...differenceIfAny('users cannot express these quotas', otherQuotas.map(formatQuota), `${RESTORE_ACLS} copies them.`),
     ],

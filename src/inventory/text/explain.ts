@@ -117,6 +117,7 @@ function hintOf({ params }: z.core.$ZodIssueCustom): { readonly hint?: string } 
 }
 
 function hintForShape(path: KeyPath): { readonly hint?: string } {
+  if (path.at(-1) === 'oauth') return { hint: 'Use true, or the subject of the token in quotes.' };
   if (path.includes('config')) return { hint: 'Write a dotted key on one line: "log.retention.hours: 168".' };
   return path.at(-1) === 'describe' ? { hint: 'Use true, or describe: { topics: [NAME], groups: [NAME], cluster: true }.' } : {};
 }

@@ -49,6 +49,8 @@ export const hasCertificate = (user: User): boolean => ['issued-certificate', 'o
 
 export const hasCertificateUsers = ({ users }: Pick<Cluster, 'users'>): boolean => users.some(hasCertificate);
 
+export const hasTokenUsers = ({ users }: Pick<Cluster, 'users'>): boolean => users.some((user) => credentialOf(user).kind === 'token');
+
 /** Whether only the client CA of fams-ops should issue certificates for this principal or subject. */
 export const isIssuedByFamsOps = (principal: string): boolean => /,OU=revision-\d+,O=fams-ops$/.test(principal);
 

@@ -54,6 +54,13 @@ function decimalText(bytes: Buffer, scale: number): string {
   return `${unscaled < 0n ? '-' : ''}${digits.slice(0, digits.length - scale)}${scale === 0 ? '' : `.${digits.slice(-scale)}`}`;
 }
 
+/** A value names its branch only if that is one of several records, which may look alike. */
+function unionJson(branches: readonly Type[], index: number, json: (type: unknown) => string): string {
+  const records = branches.filter((branch) => branch instanceof types.RecordType);
+  const branch = branches[index];
+  return branch instanceof types.RecordType && records.length > 1 ? `{${JSON.stringify(branch.name)}:${json(branch)}}` : json(branch);
+}
+
 class AvroReader {
   offset = 0;
   private valuesLeft: number;
@@ -64,7 +71,6 @@ class AvroReader {
     this.valuesLeft = MIN_MAX_VALUES + MAX_VALUES_PER_BYTE * bytes.length;
   }
 
-  /** A union is shown as its value alone. */
   json(type: unknown, depth: number): string {
     this.valuesLeft -= 1;
     if (!(type instanceof avro.Type) || this.valuesLeft < 0 || depth > MAX_DEPTH) throw mismatch();
@@ -73,7 +79,7 @@ class AvroReader {
       return `{${type.fields.map((field) => `${JSON.stringify(field.name)}:${inner(field.type)}`).join()}}`;
     if (type instanceof types.ArrayType) return `[${this.blocks(() => inner(type.itemsType))}]`;
     if (type instanceof types.MapType) return `{${this.blocks(() => `${inner(STRING)}:${inner(type.valuesType)}`)}}`;
-    if (type instanceof types.WrappedUnionType) return inner(type.types[Number(this.primitive(LONG))]);
+    if (type instanceof types.WrappedUnionType) return unionJson(type.types, Number(this.primitive(LONG)), inner);
     const value = this.primitive(type.typeName === 'long' ? LONG : type);
     if (typeof value === 'bigint') return String(value);
     if (!Buffer.isBuffer(value)) return JSON.stringify(typeof value === 'number' && !Number.isFinite(value) ? String(value) : value);

@@ -7,7 +7,7 @@ import { readSchema, RegistryUnavailableError, type RegisteredSchema, type Regis
 type SchemaId = DecodedData['schemaId'];
 type Decode = (bytes: Buffer) => string;
 
-/** Other binary data can start with a zero byte too, and each such record would cost a request. */
+/** Other binary data can start with a zero byte too, and each such record would cost a request. Keys and values count separately. */
 const MAX_FAILED_SCHEMAS = 100;
 const RETRY_MS = 30_000;
 
@@ -33,7 +33,7 @@ async function decoderFor(schema: RegisteredSchema): Promise<Decode> {
 
 export class RecordDecoder {
   private readonly decoders = new Map<SchemaId, Decode>();
-  private readonly failures = new Map<SchemaId, unknown>();
+  private readonly failures = { key: new Map<SchemaId, unknown>(), value: new Map<SchemaId, unknown>() };
   private outage: { readonly error: Error; readonly until: number } | null = null;
   private readonly access: RegistryAccess;
   private readonly onOutage: (reason: string) => void;
@@ -57,7 +57,7 @@ export class RecordDecoder {
     const framed = header === null ? (bytes[0] === 0 ? splitSchemaId(bytes) : null) : splitSchemaId(header);
     if (framed === null) return null;
     try {
-      const decode = await this.decoderOf(framed.id);
+      const decode = await this.decoderOf(framed.id, this.failures[part]);
       return { schemaId: framed.id, json: decode(header === null ? framed.rest : Buffer.concat([framed.rest, bytes])) };
     } catch (error) {
       const reason = error instanceof RegistryUnavailableError ? 'the registry is unavailable' : errorMessageOf(error).slice(0, 200);
@@ -65,12 +65,12 @@ export class RecordDecoder {
     }
   }
 
-  private async decoderOf(id: SchemaId): Promise<Decode> {
+  private async decoderOf(id: SchemaId, failures: Map<SchemaId, unknown>): Promise<Decode> {
     const known = this.decoders.get(id);
     if (known !== undefined) return known;
-    if (this.failures.has(id)) throw this.failures.get(id);
+    if (failures.has(id)) throw failures.get(id);
     if (this.outage !== null && performance.now() < this.outage.until) throw this.outage.error;
-    if (this.failures.size >= MAX_FAILED_SCHEMAS) throw new Error(`not looked up, because ${MAX_FAILED_SCHEMAS} other schemas have failed`);
+    if (failures.size >= MAX_FAILED_SCHEMAS) throw new Error(`not looked up, because ${MAX_FAILED_SCHEMAS} other schemas have failed`);
     try {
       const decode = await decoderFor(await readSchema(this.access, id));
       this.decoders.set(id, decode);
@@ -79,7 +79,7 @@ export class RecordDecoder {
       if (error instanceof RegistryUnavailableError) {
         if (this.outage?.error.message !== error.message && !this.access.signal.aborted) this.onOutage(error.message);
         this.outage = { error, until: performance.now() + RETRY_MS };
-      } else this.failures.set(id, error);
+      } else failures.set(id, error);
       throw error;
     }
   }

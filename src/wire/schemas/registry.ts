@@ -55,8 +55,12 @@ async function getSchema(access: RegistryAccess, path: string, what: string): Pr
   const document = parseJsonObject(body);
   const schema = document?.['schema'];
   if (status === 200 && isString(schema)) return { ...document, schema };
-  if (status === 404 && document !== null) throw new Error(`the registry does not have ${what}`);
-  const reason = [401, 403].includes(status) ? 'it refused the login' : 'it did not answer with a schema';
+  // Confluent's codes for what is missing start at 40401. With any other, the API may be at another path.
+  if (status === 404 && (Number(document?.['error_code']) > 40_400 || (await get(access, '/config')).status !== 404))
+    throw new Error(`the registry does not have ${what}`);
+  const reason = [401, 403].includes(status)
+    ? 'it refused the login'
+    : "it did not answer with a schema, so Confluent's API may be at another path";
   throw new RegistryUnavailableError(`${reason} (HTTP ${status})`);
 }
 

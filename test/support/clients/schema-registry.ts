@@ -43,7 +43,9 @@ export async function startSchemaRegistry(ca: CompanyCa): Promise<TestRegistry> 
     if (request.headers.authorization !== login) response.writeHead(401).end();
     else
       void find(request).then((found) =>
-        response.writeHead(found ? 200 : 404).end(JSON.stringify(found ?? { error_code: 40_403, message: 'not found' })),
+        response
+          .writeHead(found ? 200 : 404)
+          .end(JSON.stringify(found ?? { error_code: request.url?.startsWith('/schemas') === true ? 40_403 : 404, message: 'not found' })),
       );
   });
   const port = await freePort('127.0.0.1');

@@ -18,14 +18,15 @@ const topic = (name: string, config = {}, inherited = {}): SurveyedTopic => ({
 });
 
 function adopt(survey: Partial<ClusterSurvey>, hosts = ['h1', 'h2', 'h3']) {
-  const adopted = adoptCluster({ topics: [], groups: [], acls: [], quotas: [], unread: [], ...survey }, hosts.length, '4.4.0');
+  const defaults = (survey.topics ?? []).map(({ inherited }) => inherited);
+  const adopted = adoptCluster({ topics: [], defaults, groups: [], acls: [], quotas: [], unread: [], ...survey }, hosts.length, '4.4.0');
   const text = renderStarterInventory(hosts, { name: 'fams', schema: 's.json', kafka: '4.4.0', streaming: false, adopted });
   const { cluster } = parse(text);
   return {
     text,
     cluster,
     topics: cluster.topics.filter(({ internal }) => !internal),
-    listed: adopted.differences.flatMap(({ items }) => items),
+    listed: adopted.differences.flatMap(({ what, items }) => (what.includes('defaults') ? [] : items)),
   };
 }
 
@@ -160,6 +161,11 @@ describe('topics', () => {
     expect(adopt({ topics: [...names, ...ordinary].map((name) => topic(name)), groups: ['app'] }).topics.map(({ name }) => name)).toEqual(
       ordinary,
     );
+  });
+
+  it('name a broker default that every topic overrides', () => {
+    const { text } = adopt({ topics: [topic('t', { 'retention.ms': '1000' }, { 'cleanup.policy': 'delete' })] });
+    expect([text.includes('#     log.retention.ms\n'), text.includes('log.cleanup.policy')]).toEqual([true, false]);
   });
 
   it("keep the old brokers' defaults, and list what the new cluster cannot take", () => {

@@ -61,6 +61,11 @@ describe('Avro', () => {
     );
   });
 
+  it('names the branch of a union of records', () => {
+    const union = JSON.stringify(['Created', 'Deleted'].map((name) => ({ type: 'record', name, fields: [{ name: 'id', type: 'int' }] })));
+    expect(avroDecoder(schemaOf(union))(Buffer.of(2, 2))).toBe('{"Deleted":{"id":1}}');
+  });
+
   it('refuses an array that claims a trillion nulls', () => {
     expect(() => decode(Buffer.from('0200808080808040', 'hex'))).toThrow('do not match');
   });

@@ -36,6 +36,7 @@ import { userAdmin } from './user-admin.js';
 import { createNamedAcls, deleteNamedAcls, listAcls } from './acls.js';
 import { readRegisteredBrokers } from './nodes.js';
 import { compareKraftReplicas } from './replica-comparison.js';
+import { compareReplicaFiles } from '../../live/replica-comparison/compare.js';
 
 const REQUEST_TIMEOUT_MS = 6000;
 
@@ -74,6 +75,7 @@ export const kraftAdminFactory =
       deleteTopics: (names) => withAnyBroker(context, (broker) => deleteTopics(broker, names)),
       ...offsets,
       compareReplicas: (metadata) => compareKraftReplicas(context, offsets, metadata),
+      compareReplicaFiles: () => compareReplicaFiles(context),
       fetch: (partition, from, maxBytes) => fetchRecords(leaders, context, partition, from, maxBytes),
       reassignPartitions: (moves) => withAnyBroker(context, (broker) => startReassignments(broker, moves)),
       electPreferred: async (partitions) => {

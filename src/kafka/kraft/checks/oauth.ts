@@ -11,7 +11,7 @@ import {
   warn,
 } from '../../../model/checks/check.js';
 import type { Cluster, HostName } from '../../../model/cluster.js';
-import { credentialOf } from '../../../model/queries/users.js';
+import { hasTokenUsers } from '../../../model/queries/users.js';
 import { escapeInvisibleChars } from '../../../util/text.js';
 import { signingKeysSource, type SigningKeyStatus } from '../security/live/signing-keys.js';
 
@@ -27,16 +27,16 @@ export const kafkaOAuth = check({
   explain:
     'Each broker fetches the signing keys of oauth.issuer once a minute, and keeps the last ones while that fails. A failure is a ' +
     'warning: tokens with a new key are refused, and those with a withdrawn key are accepted. It is critical if the broker has no keys ' +
-    'yet and a user logs in with a token. Passwords and certificates work either way.',
+    'yet and a user logs in with a token. Also warns if it has seen only tokens for another audience. Passwords and certificates work either way.',
   judge: ({ keys }, { cluster }) =>
     cluster.oauth === undefined
       ? [ok(CLUSTER_FINDING_TARGET, null, 'the inventory has no oauth')]
       : [...keys].flatMap(([host, status]) => (status === null ? [] : [judgeBroker(host, status, cluster)])),
 });
 
-function judgeBroker(host: HostName, { hasKeys, ageMs, problem }: SigningKeyStatus, { users }: Cluster): Finding {
+function judgeBroker(host: HostName, { hasKeys, ageMs, problem, refusedAudience }: SigningKeyStatus, cluster: Cluster): Finding {
   const target = `${host}/kafka`;
-  const report = !hasKeys && users.some((user) => credentialOf(user).kind === 'token') ? crit : warn;
+  const report = !hasKeys && hasTokenUsers(cluster) ? crit : warn;
   const effect = hasKeys ? 'it validates tokens with the keys that it fetched earlier' : 'it refuses every token';
   if (ageMs === null)
     return report(
@@ -52,7 +52,17 @@ function judgeBroker(host: HostName, { hasKeys, ageMs, problem }: SigningKeyStat
       warn(target, null, `has not refreshed the signing keys for ${Math.round(ageMs / 60_000)} min`, fix),
     );
   }
+  const audience = cluster.oauth?.audience ?? '';
+  if (refusedAudience !== null && !refusedAudience.split(',').includes(audience)) {
+    const message = `has accepted no token since its start, and refused one for the audience "${escapeInvisibleChars(refusedAudience)}" instead of "${audience}"`;
+    return warn(
+      target,
+      1,
+      message,
+      remedy`Add ${audience} to the tokens at the provider. Otherwise correct oauth.audience, and run ${conditional(ops.provision)}.`,
+    );
+  }
   if (problem === null) return ok(target, 0, 'has the current signing keys');
-  const fix = remedy`Check that ${host} reaches the provider. After a change of oauth.issuer, or of oauth.ca for a private CA, run ${conditional(ops.provision)}. The broker keeps trying by itself.`;
+  const fix = remedy`Check oauth.issuer, oauth.ca for a private CA, and that ${host} reaches the provider. After a change of the inventory, run ${conditional(ops.provision)}. The broker keeps trying by itself.`;
   return report(target, 1, `cannot refresh the signing keys, so ${effect}: ${escapeInvisibleChars(problem)}`, fix);
 }

@@ -121,7 +121,7 @@ function departedUserWarning({ name, principal, isSuperseded }: UndeclaredPrinci
       `user ${name}`,
       null,
       `has the ${describeCredential(replaced)} in the inventory, which its ${credential} has replaced`,
-      remedy`Update the inventory, so that it declares the ${credential} again. Then ${ops.plan} shows what is left to do.`,
+      remedy`Update the inventory, so that it declares the ${credential} again. Then ${ops.plan} shows what is left to do. If the way back was intended, remove the ${credential} with ${remove}.`,
     );
   return isSuperseded
     ? warn(

@@ -21,7 +21,7 @@ import { planIdentityRepair } from './repair.js';
 import { controllersBlockingJoin, planControllerUnblocking, replacedHostNotes, writeNodeIdListsLast } from './replaced-hosts.js';
 import { securityNotes } from './security-notes.js';
 import { reviewClientTrust } from '../security/client-trust.js';
-import { reviewProviderCa } from '../security/oauth.js';
+import { reviewProviderCa, tokenClaimNotes } from '../security/oauth.js';
 import { flatMapWithFacts } from '../../../model/queries/instances.js';
 
 /** The stages before and after those that provision plans for every generation. */
@@ -31,7 +31,7 @@ function surroundProvision(observed: ObservedCluster) {
   return {
     before: planFeatureFloor(observed),
     after: listenerCleanupStages(resolved, facts),
-    notes: [...securityNotes(resolved, facts), ...reviews.flatMap(({ notes }) => notes)],
+    notes: [...securityNotes(resolved, facts), ...tokenClaimNotes(resolved, facts), ...reviews.flatMap(({ notes }) => notes)],
     refusals: reviews.flatMap(({ refusals }) => refusals),
     needsAnotherRound: isSecurityChangeInProgress(resolved) || leavesReloadUnfinished(resolved, facts),
   };

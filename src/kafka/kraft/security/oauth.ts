@@ -13,13 +13,16 @@ import { hostDirsOf, planBundleInstall, type HostDirs } from '../../../service-f
 import { mostFrequent } from '../../../util/collections.js';
 import { sha256 } from '../../../util/sha256.js';
 import { textOf } from './pki.js';
+import { hasTokenUsers } from '../../../model/queries/users.js';
+import { readProperties } from '../../../service-files/formats/properties-parser.js';
+import { deployedProperties } from '../../static-config.js';
 
 export const OAUTH_EXTENSION = 'fams-oauth';
 
 /** Named for the issuer, so that the keys of a former provider never validate a token. */
 export const signingKeysPath = ({ issuer }: OAuthProvider, { run }: HostDirs): string => `${run}/oauth-${sha256(issuer).slice(0, 16)}.json`;
 
-const providerCaPath = ({ conf }: HostDirs): string => `${conf}/oauth-ca.crt`;
+export const providerCaPath = ({ conf }: HostDirs): string => `${conf}/oauth-ca.crt`;
 
 export const oauthProperties = (provider: OAuthProvider, places: HostDirs): string =>
   fillTemplate(readTemplate('kafka/4/oauth.properties'), {
@@ -52,6 +55,23 @@ export function deployedProviderCa(resolved: ResolvedCluster, facts: FactsByHost
     ({ instance: { host } }) => textOf(facts.get(host.name), providerCaPath(hostDirsOf(resolved.cluster, host))) ?? '',
   );
   return mostFrequent(texts.filter((text) => text !== '')) ?? '';
+}
+
+/** A change of either key locks out the clients whose tokens do not follow. */
+export function tokenClaimNotes(resolved: ResolvedCluster, facts: FactsByHost): readonly string[] {
+  const { oauth } = resolved.cluster;
+  if (oauth === undefined || !hasTokenUsers(resolved.cluster)) return [];
+  const deployed = placedInstancesOf(resolved, KAFKA_COMPONENT).map((broker) =>
+    readProperties(deployedProperties(broker, facts.get(broker.instance.host.name)) ?? ''),
+  );
+  return (['issuer', 'audience'] as const).flatMap((key) => {
+    const former = deployed
+      .map((properties) => properties.get(`listener.name.closed.sasl.oauthbearer.expected.${key}`) ?? oauth[key])
+      .find((value) => value !== oauth[key]);
+    return former === undefined
+      ? []
+      : `After its restart, a broker refuses the tokens for the ${key} ${former}. Make sure that the clients get tokens for ${oauth[key]}.`;
+  });
 }
 
 export function reviewProviderCa(trust: ClusterPki | null): { readonly refusals: readonly AppError[]; readonly notes: readonly string[] } {

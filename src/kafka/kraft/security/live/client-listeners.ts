@@ -28,6 +28,7 @@ import { kraftConfigReader } from '../../config/deployed-config.js';
 import { advertisedEndpointOf, SASL_LISTENER, PLAINTEXT_LISTENER, MTLS_LISTENER } from '../../config/listeners.js';
 import { clientCaCertificates } from '../listener-certificate.js';
 import type { DynamicConfigKeys } from '../removal-commands.js';
+import { newIssuerProblem } from './signing-keys.js';
 
 export interface ClientListenerProbe {
   readonly protocol: 'SASL_SSL' | 'SSL' | 'PLAINTEXT';
@@ -146,7 +147,7 @@ export async function startedListenerProblem(host: HostName, resolved: ResolvedC
     certificatesIn(chain).some((one) => (parseCertificate(one)?.notAfter ?? Infinity) <= Date.now()) ||
     (local?.kind === 'loaded' && local.defect !== null && local.chain.startsWith(chain));
   const judged = listeners.map((one) => (one.presented !== null && isKnownDefect(one.presented) ? { ...one, failure: null } : one));
-  return summarizeClientListeners({ listeners: judged, overrides }).problem;
+  return summarizeClientListeners({ listeners: judged, overrides }).problem ?? newIssuerProblem(resolved.cluster, host, live);
 }
 
 /** @returns the failure reason, or null. Throws if SSH failed, which says nothing about the listener. */

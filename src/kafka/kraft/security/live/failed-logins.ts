@@ -1,6 +1,6 @@
 // The logins that a broker has refused, from its log. Kafka logs the client's address, but not the user name.
 import { loadRemoteScript, requireScriptSuccess } from '../../../../hosts/session/scripts.js';
-import { brokenShellRemedy, defineHostDataSource } from '../../../../model/checks/check.js';
+import { unreadableLogRemedy, defineHostDataSource } from '../../../../model/checks/check.js';
 import { KAFKA_COMPONENT, placedInstancesOf } from '../../../../model/queries/instances.js';
 
 export interface FailedLogin {
@@ -32,7 +32,7 @@ export const failedLoginsSource = defineHostDataSource<readonly FailedLogin[]>({
   id: 'failedLogins',
   of: KAFKA_COMPONENT,
   what: "the failed logins in the broker's log",
-  fix: brokenShellRemedy,
+  fix: unreadableLogRemedy,
   deadlineMs: READ_MS + 2000,
   maxAgeMs: 60_000,
   read: async (host, { resolved, live }) => {

@@ -17,12 +17,13 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps a file equal to the provider's signing keys, and leaves it as it is while the provider is down. It also writes a status file for
- * the check kafka.oauth, with the lines `attempted MS`, `token-endpoint URL` and `problem TEXT`.
+ * the check kafka.oauth, with the lines `attempted MS`, `token-endpoint URL`, `problem TEXT` and `other-audience TEXT`.
  */
 final class KeyRefresher {
   private static final long INTERVAL_MS = 60_000;
   /** Limits the requests that refused logins can cause. It is also the pause after a failure. */
   private static final long MIN_INTERVAL_MS = 5000;
+  private static final long POLL_MS = 500;
   /** Each network thread of the listener has its own validator. */
   private static final Map<Path, KeyRefresher> RUNNING = new ConcurrentHashMap<>();
 
@@ -31,6 +32,9 @@ final class KeyRefresher {
   private final Path statusFile;
   private final Semaphore requests = new Semaphore(0);
   private volatile long version;
+  private volatile boolean hasAccepted;
+  private volatile String lastRefused;
+  private String otherAudience;
 
   private KeyRefresher(Provider provider, Path keyFile, Path statusFile) {
     this.provider = provider;
@@ -54,17 +58,46 @@ final class KeyRefresher {
     return version;
   }
 
+  void noteAccepted() {
+    if (!hasAccepted) refreshSoon();
+    hasAccepted = true;
+  }
+
   /** A refused token may have a new key. */
-  void refreshSoon() {
+  void noteRefused(String token) {
+    lastRefused = token;
+    refreshSoon();
+  }
+
+  private void refreshSoon() {
     if (requests.availablePermits() == 0) requests.release();
+  }
+
+  /** Ends early for a request, or if the CA has changed. */
+  private void awaitNextRefresh(long caTime) throws InterruptedException {
+    for (long waited = MIN_INTERVAL_MS; waited < INTERVAL_MS && caTime() == caTime; waited += POLL_MS)
+      if (requests.tryAcquire(POLL_MS, TimeUnit.MILLISECONDS)) return;
+  }
+
+  private long caTime() {
+    return provider.caFile().toFile().lastModified();
+  }
+
+  /** Until a token is accepted, a genuine one for another audience suggests that the broker expects the wrong one. */
+  private String audienceStatus(String keys) {
+    String refused = lastRefused;
+    lastRefused = null;
+    if (refused != null && !hasAccepted) otherAudience = provider.audienceOf(refused, keys).orElse(otherAudience);
+    return hasAccepted || otherAudience == null ? "" : line("other-audience", otherAudience);
   }
 
   private void run() {
     try {
       while (true) {
+        long caTime = caTime();
         boolean isCurrent = refresh();
         Thread.sleep(MIN_INTERVAL_MS);
-        if (isCurrent) requests.tryAcquire(INTERVAL_MS - MIN_INTERVAL_MS, TimeUnit.MILLISECONDS);
+        if (isCurrent) awaitNextRefresh(caTime);
         requests.drainPermits();
       }
     } catch (InterruptedException e) {
@@ -82,7 +115,7 @@ final class KeyRefresher {
         replace(keyFile, keys);
         version++;
       }
-      status = line("token-endpoint", published.tokenEndpoint());
+      status = line("token-endpoint", published.tokenEndpoint()) + audienceStatus(published.keys());
       isCurrent = true;
     } catch (IOException | RuntimeException e) {
       status = line("problem", e instanceof Provider.Failure ? e.getMessage() : e.toString());

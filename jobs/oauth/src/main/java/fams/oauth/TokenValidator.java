@@ -48,9 +48,10 @@ public final class TokenValidator implements AuthenticateCallbackHandler {
       OAuthBearerToken token = validate(login.tokenValue());
       if (token != null) {
         login.token(new PrefixedToken(token));
+        keys.noteAccepted();
         continue;
       }
-      keys.refreshSoon();
+      keys.noteRefused(login.tokenValue());
       login.error("invalid_token", null, null);
     }
   }
