@@ -8,6 +8,7 @@ import { KAFKA_COMPONENT } from '../model/queries/instances.js';
 import { activePartitions, registeredBrokerIds } from '../model/queries/topics.js';
 import { groupBy } from '../util/collections.js';
 import { formatList } from '../util/text.js';
+import type { Reassignment } from '../model/plan/replicas.js';
 
 export interface BrokerChange {
   readonly action: Action;
@@ -19,18 +20,34 @@ export interface BrokerChange {
 export const restartsBroker = (action: Action): boolean =>
   action.kind === 'segments-restart' || componentsRestartedBy(action).includes(KAFKA_COMPONENT);
 
-/** @param canReplace whether the Kafka generation has `replace --replica` */
-export function incompleteReplicaRisks(
-  { action, broker, starts, stops }: BrokerChange,
-  { incomplete, unread }: ReplicaComparison,
+export function unreadReplicaRisks(host: string, { unread }: ReplicaComparison): readonly Risk[] {
+  const reason = unread.get(host);
+  const remedy = 'Run "fams-ops verify" for the cause, and try again once it is gone.';
+  return reason === undefined
+    ? []
+    : [{ name: 'data-loss', detail: `could not check that its replicas are complete: ${reason}`, lasting: true, remedy }];
+}
+
+/** A move can make the replica the preferred leader, which Kafka then elects by itself, or remove the replicas that have its records. */
+export function moveRisks(
+  move: Reassignment,
+  comparison: ReplicaComparison,
   metadata: ClusterMetadata,
   canReplace: boolean,
 ): readonly Risk[] {
-  const reason = starts ? unread.get(action.host) : undefined;
-  if (reason !== undefined)
-    return [
-      { name: 'data-loss', detail: `could not check that its replicas are complete: ${reason}`, lasting: true, remedy: 'Try again.' },
-    ];
+  const kept = comparison.incomplete.filter((replica) => replicaName(replica) === replicaName(move) && move.to.includes(replica.broker));
+  return risksOfLeading(kept, comparison.incomplete, metadata, canReplace);
+}
+
+/** @param canReplace whether the Kafka generation has `replace --replica` */
+export function incompleteReplicaRisks(
+  { action, broker, starts, stops }: BrokerChange,
+  comparison: ReplicaComparison,
+  metadata: ClusterMetadata,
+  canReplace: boolean,
+): readonly Risk[] {
+  const { incomplete, unread } = comparison;
+  if (starts && unread.has(action.host)) return unreadReplicaRisks(action.host, comparison);
   if (incomplete.length === 0) return [];
   const states = new Map(activePartitions(metadata).map((state) => [replicaName(state), state]));
   const isCopied = (replica: IncompleteReplica): boolean =>
@@ -40,6 +57,15 @@ export function incompleteReplicaRisks(
     return state?.leader === broker && state.replicas.find((id) => id !== broker && state.isr.includes(id)) === replica.broker;
   };
   const atRisk = incomplete.filter((replica) => !isCopied(replica) && (replica.broker === broker ? starts : stops && takesOver(replica)));
+  return risksOfLeading(atRisk, incomplete, metadata, canReplace);
+}
+
+function risksOfLeading(
+  atRisk: readonly IncompleteReplica[],
+  incomplete: readonly IncompleteReplica[],
+  metadata: ClusterMetadata,
+  canReplace: boolean,
+): readonly Risk[] {
   const byHost = groupBy(incomplete, ({ host }) => host);
   return [...groupBy(atRisk, ({ host }) => host)].map(([host, own]) => ({
     name: 'data-loss',

@@ -9,6 +9,7 @@ for dir; do
   [ -e "$dir" ] || continue
   [ -r "$dir" ] && [ -x "$dir" ] || { echo "cannot read $dir" >&2 && exit 1; }
   for replica in "$dir"/*-*[0-9]; do
+    [ ! -d "$replica" ] || { [ -r "$replica" ] && [ -x "$replica" ]; } || { echo "cannot read $replica" >&2 && exit 1; }
     for segment in "$replica"/*.log; do
       [ ! -e "$segment" ] || printf 'first %s\n' "$segment"
       break

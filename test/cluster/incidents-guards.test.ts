@@ -58,6 +58,10 @@ describeGenerations(
       await fams.succeed('stop', ...brokerOn(3));
       await deleteFirstSegment(3, 'clicks');
       expect((await fams.fail(5, 'RISK_REFUSED', 'start')).todo.join()).toContain('kafka-logs/clicks-0');
+      for (const host of [1, 2]) await faults.signal(host, 'kafka', 'STOP');
+      const whileSilent = await fams.run('start', ...brokerOn(3));
+      for (const host of [1, 2]) await faults.signal(host, 'kafka', 'CONT');
+      expect([whileSilent.code, whileSilent.error?.what]).toEqual([5, expect.stringContaining('no running broker answers')]);
       await shell(3, 'rm -r kafka-logs/clicks-0');
       await fams.succeed('start');
       await expectAllRecords('clicks', 3);

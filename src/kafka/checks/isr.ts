@@ -43,7 +43,7 @@ function judgePartition(
   topic: TopicState,
   partition: PartitionState,
   running: readonly HostName[],
-  { strictMinIsr }: ClusterMetadata,
+  { strictMinIsr, brokers }: ClusterMetadata,
 ): readonly Finding[] {
   const { replicas, isr } = partition;
   const target = `${topic.name}/${partition.partition}`;
@@ -57,7 +57,7 @@ function judgePartition(
         ? OFFLINE_LOG_DIR_HINT
         : running.length > 0
           ? remedy`The broker is running and should catch up. If it does not, look for a blocked port or dropped large packets (MTU) between the brokers first: see the host.peers check. After a full disk, run ${conditional(ops.restart('kafka', ...running))}.`
-          : remedy`Start broker ${formatList(missing.map(String))} with ${ops.start('kafka')} and check ${ops.logs('kafka')}. Its replicas catch up automatically. If its host is lost, run ${conditional(changes('fams-ops replace HOST'))} instead.`;
+          : remedy`Start broker ${formatList(missing.filter((id) => !brokers.some((broker) => broker.id === id)).map(String))} with ${ops.start('kafka')} and check ${ops.logs('kafka')}. Its replicas catch up automatically. If its host is lost, run ${conditional(changes('fams-ops replace HOST'))} instead.`;
   const effect = `writes with acks=-1 are rejected${strictMinIsr === true ? ', and consumers get no new records' : ''}`;
   if (isr.length < required) return [crit(target, isr.length, `${summary}, min.insync.replicas is ${required}: ${effect}`, fix)];
   if (missing.length === 0) return [];

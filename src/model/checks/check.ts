@@ -151,6 +151,8 @@ export const sshLoginTimeSource = defineHostDataSource<{ readonly ms: number }>(
 
 export const brokenShellRemedy = (host: HostName): string => `Log in to ${host} and check that /bin/sh and coreutils work.`;
 
+export const unreadableLogRemedy = (host: HostName): string => `Check that the SSH user can read the broker's log on ${host}.`;
+
 /** Long enough for two attempts to run the script that collects host facts, even if both time out. */
 const FACTS_TIMEOUT_MS = 125_000;
 

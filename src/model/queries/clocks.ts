@@ -57,8 +57,11 @@ export function harmfulClocks(
   checksTimestamps: boolean,
 ): ReadonlyMap<HostName, HarmfulClock> {
   const hosts = [...facts.values()].map(clockOf);
-  const majority = largestAgreement([...hosts, LOCAL_CLOCK], MIN_HARMFUL_MS / 2);
-  if (2 * majority.length <= hosts.length + 1) return new Map();
+  const largest = largestAgreement([...hosts, LOCAL_CLOCK], MIN_HARMFUL_MS / 2);
+  const likeLocal = [...hosts, LOCAL_CLOCK].filter(({ aheadMs, errorMs }) => Math.abs(aheadMs) - errorMs <= MIN_HARMFUL_MS / 2);
+  // Hosts often share a wrong time source, so without a majority, those that agree with this machine are right.
+  const majority = 2 * largest.length > hosts.length + 1 ? largest : likeLocal;
+  if (majority.length < 2) return new Map();
   const retentions = topics
     .filter(({ internal }) => !internal)
     .map(({ config }) => Number(config['retention.ms'] ?? -1))

@@ -4,36 +4,59 @@ import { errorReasonOf } from '../../errors/app-error.js';
 import { kafkaGenerationOf } from '../../kafka/index.js';
 import type { Action, Risk, Stage } from '../../model/plan/action.js';
 import { harmfulClocks } from '../../model/queries/clocks.js';
-import { KAFKA_COMPONENT, placedInstancesOf, runningBrokerId } from '../../model/queries/instances.js';
-import { incompleteReplicaRisks, restartsBroker, type BrokerChange } from '../../plan/incomplete-replica-risks.js';
+import { KAFKA_COMPONENT, placedInstancesOf, quorumMembersOf, runningBrokerId } from '../../model/queries/instances.js';
+import {
+  incompleteReplicaRisks,
+  moveRisks,
+  restartsBroker,
+  unreadReplicaRisks,
+  type BrokerChange,
+} from '../../plan/incomplete-replica-risks.js';
 import type { ClusterObservation } from '../observe.js';
+import type { HostFacts } from '../../model/facts.js';
+import type { ReplicaComparison } from '../../model/incomplete-replicas.js';
+import { listenersOn } from '../../model/queries/sockets.js';
+import type { PlacedInstance } from '../../model/resolved.js';
 
 type Observation = Pick<ClusterObservation, 'resolved' | 'facts' | 'metadata'>;
 type GuardContext = Pick<ApplyContext, 'live' | 'probeWrite' | 'createAdmin'>;
 
-/** Without metadata the replicas cannot be compared, and a cluster that is down must still start. */
 export async function guardBrokers(stages: readonly Stage[], observation: Observation, context: GuardContext): Promise<readonly Stage[]> {
   const { resolved, metadata } = observation;
-  const changes = brokerChangesOf(
-    stages.flatMap(({ actions }) => actions),
-    observation,
-  );
-  if (changes.length === 0) return stages;
+  const actions = stages.flatMap((stage) => stage.actions);
+  const changes = brokerChangesOf(actions, observation);
+  const moves = actions.filter((action) => action.kind === 'reassign');
+  if (changes.length + moves.length === 0) return stages;
   const { followerFetching } = kafkaGenerationOf(resolved.cluster.software.kafka.version).supports;
-  const comparing = metadata.ok
-    ? context.createAdmin(resolved, context.live, undefined, metadata.value).compareReplicas?.(metadata.value)
-    : undefined;
+  const comparing = compare(observation, context);
+  const ofReplicas = (change: BrokerChange, comparison: ReplicaComparison): readonly Risk[] => {
+    if (metadata.ok) return incompleteReplicaRisks(change, comparison, metadata.value, followerFetching);
+    return change.starts && !change.stops ? unreadReplicaRisks(change.action.host, comparison) : [];
+  };
   const assess = async (change: BrokerChange): Promise<readonly [Action, readonly Risk[]]> => {
     const [ofHost, comparison] = await Promise.all([change.starts ? hostRisks(change.action, observation, context) : [], comparing]);
-    const ofReplicas = comparison && metadata.ok ? incompleteReplicaRisks(change, comparison, metadata.value, followerFetching) : [];
-    return [change.action, [...ofHost, ...ofReplicas]];
+    return [change.action, [...ofHost, ...(comparison ? ofReplicas(change, comparison) : [])]];
   };
   const risks = new Map(await Promise.all(changes.map(assess)));
+  const comparison = await comparing;
+  if (comparison && metadata.ok)
+    for (const action of moves) risks.set(action, moveRisks(action.move, comparison, metadata.value, followerFetching));
   const withRisks = (action: Action): Action => {
     const added = risks.get(action) ?? [];
     return added.length === 0 ? action : { ...action, risks: [...action.risks, ...added] };
   };
   return stages.map((stage) => ({ ...stage, actions: stage.actions.map(withRisks) }));
+}
+
+/** A cluster that is down must still start. One that runs, but does not answer, can wait. */
+async function compare(
+  { resolved, facts, metadata }: Observation,
+  { createAdmin, live }: GuardContext,
+): Promise<ReplicaComparison | undefined> {
+  if (metadata.ok) return createAdmin(resolved, live, undefined, metadata.value).compareReplicas?.(metadata.value);
+  const runs = ({ instance }: PlacedInstance): boolean => facts.get(instance.host.name)?.services[instance.component]?.state === 'running';
+  const isUp = quorumMembersOf(resolved).every(runs) && placedInstancesOf(resolved, KAFKA_COMPONENT).some(runs);
+  return isUp ? createAdmin(resolved, live).compareReplicaFiles?.() : undefined;
 }
 
 /** When all brokers stop, none takes over. */
@@ -66,6 +89,18 @@ async function hostRisks({ host }: Action, { resolved, facts }: Observation, { l
     ...(clock
       ? [{ name: clock.isAhead ? 'data-loss' : 'downtime', detail: clock.effect, lasting: true, remedy: clockRemedy } as const]
       : []),
+    ...placedInstancesOf(resolved, KAFKA_COMPONENT).flatMap((broker) =>
+      broker.instance.host.name === host ? portRisks(broker, facts.get(host)) : [],
+    ),
     ...disks.map((detail) => ({ name: 'downtime', detail, lasting: true, remedy: diskRemedy }) as const),
   ];
+}
+
+/** A broker that somebody has started by hand would answer for the new process, which would then count as started. */
+function portRisks({ layout }: PlacedInstance, host: HostFacts | undefined): readonly Risk[] {
+  if (host?.services[KAFKA_COMPONENT]?.state !== 'stopped') return [];
+  const held = layout.ports.flatMap((port) => listenersOn(port, host)).find(({ pid }) => pid !== null);
+  if (held === undefined) return [];
+  const detail = `port ${held.port} is in use by process ${held.pid ?? ''}, which fams-ops did not start`;
+  return [{ name: 'downtime', detail, lasting: true, remedy: 'Run "fams-ops verify --only host.ports", which says how to end it.' }];
 }

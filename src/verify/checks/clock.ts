@@ -67,7 +67,7 @@ function judgeOutlier(clock: Clock, majority: readonly Clock[]): Finding {
   const skew = `${formatMs(Math.abs(offsetMs))} ${offsetMs < 0 ? 'behind' : 'ahead of'} ${formatList(majority.map(({ name }) => name))} (± ${formatMs(error)})`;
   const value = Math.round(Math.abs(offsetMs));
   if (clock === LOCAL_CLOCK) {
-    const fix = remedy`Enable time synchronization on this machine; check it with ${reads('timedatectl')}. The cluster is not affected.`;
+    const fix = remedy`Enable time synchronization on this machine; check it with ${reads('timedatectl')}. If this machine has the right time, correct all hosts instead.`;
     return warn(CLUSTER_FINDING_TARGET, value, `the clock of this machine is ${skew}; the host clocks are in sync`, fix);
   }
   return warn(clock.name, value, `the clock of ${clock.name} is ${skew}`, syncRemedy(clock.name));

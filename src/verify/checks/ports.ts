@@ -18,7 +18,7 @@ import type { Finding, Remedy } from '../../model/check.js';
 import type { HostFacts, ListeningSocket } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { flatMapWithFacts } from '../../model/queries/instances.js';
-import { belongsTo, hasExited } from '../../model/queries/sockets.js';
+import { belongsTo, hasExited, listenersOn } from '../../model/queries/sockets.js';
 
 export const hostPorts = check({
   id: 'host.ports',
@@ -31,8 +31,6 @@ export const hostPorts = check({
     'running service listens on none of its ports, which means that it is starting or stuck.',
   judge: ({ facts }, _resolved, placed) => flatMapWithFacts(placed, facts, judgePorts),
 });
-
-const WILDCARD_ADDRESSES: readonly string[] = ['0.0.0.0', '::'];
 
 type Port = PlacedInstance['layout']['ports'][number];
 
@@ -79,12 +77,6 @@ function judgePorts({ instance, layout }: PlacedInstance, host: HostFacts): read
 
 const portsInUse = ({ ports }: PlacedInstance['layout'], host: HostFacts): readonly Port[] =>
   ports.filter((port) => listenersOn(port, host).length > 0);
-
-/** Returns the sockets that listen on the port, resolving a host name in its address the way the inspected host does. */
-function listenersOn({ address, port }: Port, { listeners, names }: HostFacts): readonly ListeningSocket[] {
-  const addresses = [address, ...(names[address] ?? []), ...WILDCARD_ADDRESSES];
-  return listeners.filter((listener) => listener.port === port && addresses.includes(listener.address));
-}
 
 function describeProcess({ pid, command, user, startedSecondsAgo: ago }: ListeningSocket, nowMs: number): string {
   if (pid === null) return `a process of user ${user}`;

@@ -13,6 +13,7 @@ function harmful(minutesAhead: readonly number[], retentionMs = -1, checksTimest
 
 it('finds a clock that expires records or rejects timestamps', () => {
   expect(harmful([0, 0, 90])).toEqual(['h2 ahead']);
+  expect(harmful([0, 90, 90])).toEqual(['h1 ahead', 'h2 ahead']);
   expect(harmful([0, -120])).toEqual(['h1 behind']);
   expect(harmful([0, 0, 6], 10 * MINUTE)).toEqual(['h2 ahead']);
 });

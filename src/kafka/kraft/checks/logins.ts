@@ -6,7 +6,7 @@ import { failedLoginsSource } from '../security/live/failed-logins.js';
 const WINDOW_MINUTES = 5;
 const MIN_FAILURES = 5;
 
-const LOGIN_ADVICE = 'Check its password or token: a rotation or a removed user may have left it with an old one.';
+const LOGIN_ADVICE = 'Check its password, which may have been rotated or removed, or its token, for which the log has the reason.';
 const TLS_ADVICE = "Check that it uses TLS, trusts the cluster's CA and, on the certificate listener, has a valid certificate.";
 
 export const kafkaLogins = check({

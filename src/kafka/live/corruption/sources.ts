@@ -1,6 +1,6 @@
 // Evidence of corrupt replicas. A logged fetch error or a stalled group only says where to look; reading the replicas there decides.
 import type { EvidenceReadContext } from '../../../model/check.js';
-import { brokenShellRemedy, defineClusterDataSource, defineHostDataSource } from '../../../model/checks/check.js';
+import { unreadableLogRemedy, defineClusterDataSource, defineHostDataSource } from '../../../model/checks/check.js';
 import type { HostName } from '../../../model/cluster.js';
 import { isIntact, type ReplicaCondition } from '../../../model/corruption.js';
 import type { KafkaAdmin } from '../../../model/kafka-admin.js';
@@ -33,7 +33,7 @@ export const damageLogSource = defineHostDataSource<BrokerDamageLog | null>({
   id: 'damageLog',
   of: KAFKA_COMPONENT,
   what: "the broker's log",
-  fix: brokenShellRemedy,
+  fix: unreadableLogRemedy,
   deadlineMs: BROKER_LOG_MS + 2000,
   maxAgeMs: MINUTE,
   read: async (host, { resolved, live }) => {

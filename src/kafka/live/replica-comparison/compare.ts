@@ -8,7 +8,7 @@ import type { KafkaAdmin } from '../../../model/kafka-admin.js';
 import type { LiveCluster } from '../../../model/live.js';
 import type { ClusterMetadata, PartitionState } from '../../../model/observed.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
-import { KAFKA_COMPONENT, placedInstancesOf } from '../../../model/queries/instances.js';
+import { KAFKA_COMPONENT, placedInstancesOf, runningBrokerId } from '../../../model/queries/instances.js';
 import { activePartitions } from '../../../model/queries/topics.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { readBrokerListing, type BrokerListing } from './listing.js';
@@ -26,24 +26,73 @@ export const partitionsOf = (replicas: readonly PartitionId[]): readonly Partiti
 /** Returns the replicas whose missing records are still within the retention. Throws if the retention cannot be read. */
 export type RetentionJudge = (replicas: readonly LateStart[], metadata: ClusterMetadata) => Promise<readonly LateStart[]>;
 
+interface Hosts {
+  readonly resolved: ResolvedCluster;
+  readonly live: LiveCluster;
+}
+
+interface Listings {
+  readonly listings: readonly BrokerListing[];
+  readonly failures: readonly { readonly broker: number; readonly host: HostName; readonly reason: string }[];
+}
+
+async function readListings({ resolved, live }: Hosts): Promise<Listings> {
+  const failures: Listings['failures'][number][] = [];
+  const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT).filter(({ instance }) => live.isReachable(instance.host.name));
+  const reads = brokers.map((broker) =>
+    readBrokerListing(broker, live).catch((error: unknown) => {
+      failures.push({ broker: runningBrokerId(broker), host: broker.instance.host.name, reason: errorReasonOf(error) });
+      return [];
+    }),
+  );
+  return { listings: (await Promise.all(reads)).flat(), failures };
+}
+
 /** @param unexpiredAmong null on Kafka 0.8, which expires by file times. There, only the files that a broker has open tell of a deletion. */
 export async function compareReplicas(
-  { resolved, live }: { readonly resolved: ResolvedCluster; readonly live: LiveCluster },
+  hosts: Hosts,
   admin: Pick<KafkaAdmin, 'listOffsets'>,
   metadata: ClusterMetadata,
   unexpiredAmong: RetentionJudge | null,
 ): Promise<ReplicaComparison> {
-  const unread = new Map<HostName, string>();
-  const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT).filter(({ instance }) => live.isReachable(instance.host.name));
-  const reads = brokers.map((broker) =>
-    readBrokerListing(broker, live).catch((error: unknown) => {
-      unread.set(broker.instance.host.name, errorReasonOf(error));
-      return [];
+  const read = await readListings(hosts);
+  const { incomplete, unread } = await incompleteAmong(read.listings, admin, metadata, unexpiredAmong);
+  const failed = read.failures.map(({ host, reason }) => [host, reason] as const);
+  return { incomplete, unread: new Map([...(unexpiredAmong === null ? [] : withoutReadablePeer(read, metadata)), ...unread, ...failed]) };
+}
+
+/** The hosts with a replica that does not begin at offset 0, and whose in-sync peers are all unreadable. */
+export function withoutReadablePeer({ listings, failures }: Listings, metadata: ClusterMetadata): ReplicaComparison['unread'] {
+  const entries = (failures.length === 0 ? [] : activePartitions(metadata)).flatMap((partition) => {
+    const failure = failures.find(({ broker }) => partition.isr.includes(broker));
+    const replicas = failure === undefined ? [] : replicasOf(partition, listings);
+    return replicas
+      .filter(
+        ({ broker, first }) => (first ?? 0) > 0 && !replicas.some((peer) => peer.broker !== broker && partition.isr.includes(peer.broker)),
+      )
+      .map(
+        ({ host }) =>
+          [host, `the peer of ${replicaName(partition)} on ${failure?.host ?? ''} is unreadable: ${failure?.reason ?? ''}`] as const,
+      );
+  });
+  return new Map(entries);
+}
+
+/** Without metadata, retention cannot be told from a deletion. So the hosts with a replica that begins after another one stay unjudged. */
+export function unexplainedLateStarts(listings: readonly BrokerListing[]): ReplicaComparison['unread'] {
+  const entries = listings.flatMap(({ host, replicas }) =>
+    [...replicas].flatMap(([name, { first, isTrimmed }]) => {
+      const peer = isTrimmed ? undefined : listings.find((other) => (other.replicas.get(name)?.first ?? Infinity) < (first ?? 0));
+      return peer === undefined ? [] : [[host, `${name} begins later than on ${peer.host}, and no running broker answers`] as const];
     }),
   );
-  const compared = await incompleteAmong((await Promise.all(reads)).flat(), admin, metadata, unexpiredAmong);
-  return { incomplete: compared.incomplete, unread: new Map([...compared.unread, ...unread]) };
+  return new Map(entries);
 }
+
+export const compareReplicaFiles = async (hosts: Hosts): Promise<ReplicaComparison> => ({
+  incomplete: [],
+  unread: unexplainedLateStarts((await readListings(hosts)).listings),
+});
 
 export async function incompleteAmong(
   listings: readonly BrokerListing[],

@@ -6,12 +6,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { loadRemoteScript } from '../../../../src/hosts/session/scripts.js';
-import { incompleteAmong } from '../../../../src/kafka/live/replica-comparison/compare.js';
+import { incompleteAmong, unexplainedLateStarts, withoutReadablePeer } from '../../../../src/kafka/live/replica-comparison/compare.js';
 import { parseListing, type BrokerListing } from '../../../../src/kafka/live/replica-comparison/listing.js';
 import { retentionJudgeOf } from '../../../../src/kafka/live/replica-comparison/retention.js';
 import { actionHead, type Action } from '../../../../src/model/plan/action.js';
 import { metadataOf } from '../../../../src/model/queries/topics.js';
-import { incompleteReplicaRisks } from '../../../../src/plan/incomplete-replica-risks.js';
+import { incompleteReplicaRisks, moveRisks } from '../../../../src/plan/incomplete-replica-risks.js';
 import { Random } from '../../../world/random.js';
 
 const BROKERS = [0, 1, 2] as const;
@@ -121,4 +121,34 @@ describe('first-segments.sh', () => {
     for (const file of files) closeSync(file);
     expect([...parseListing(output)]).toEqual([['t-0', { dir, first: 10, deleted: 20, isTrimmed: false }]]);
   });
+});
+
+describe('a comparison that cannot look', () => {
+  const failure = (broker: number) => ({ broker, host: `h${broker}`, reason: 'cannot read t-0' });
+
+  it('leaves a late replica unjudged if no in-sync peer is readable', () => {
+    const unreadOf = (listings: readonly BrokerListing[], ...failed: readonly number[]) => [
+      ...withoutReadablePeer({ listings, failures: failed.map(failure) }, metadataWith({})).keys(),
+    ];
+    expect([unreadOf([listingOf(0, 5)], 1, 2), unreadOf([listingOf(0, 0)], 1, 2), unreadOf([listingOf(0, 5), listingOf(1, 5)], 2)]).toEqual(
+      [['h0'], [], []],
+    );
+  });
+
+  it('leaves it unjudged if no broker answers, unless fams-ops has trimmed it', () => {
+    const trimmed = listingOf(2, 5, `trimmed t-0 ${'5'.padStart(20, '0')}`);
+    expect([...unexplainedLateStarts([listingOf(0, 0), listingOf(1, 5), trimmed]).keys()]).toEqual(['h1']);
+  });
+});
+
+it('a reassignment is a risk if it keeps an incomplete replica', () => {
+  const replica = { topic: 't', partition: 0, broker: 1, host: 'h1', dir: '/data/t-0', from: 0, to: 5, sources: [0] };
+  const risksOf = (to: readonly number[]) =>
+    moveRisks(
+      { topic: 't', partition: 0, from: BROKERS, to, bytes: 0 },
+      { incomplete: [replica], unread: new Map() },
+      metadataWith({}),
+      true,
+    );
+  expect([risksOf([1, 0, 2]), risksOf([0, 2, 3])]).toMatchObject([[{ name: 'data-loss' }], []]);
 });
