@@ -3,6 +3,7 @@ import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { fileURLToPath } from 'node:url';
 import { AppError, hasErrorCode } from '../errors/app-error.js';
+import { combineAbortSignals, whenAborted } from '../util/signals.js';
 import { MAX_UNPACKED_BYTES } from './archive/entry-rules.js';
 import { toInterruptedIfAborted, bundleMissingError } from './errors.js';
 
@@ -56,8 +57,10 @@ async function downloadOnce(url: URL, to: string, options: DownloadOptions): Pro
   const { EnvHttpProxyAgent, fetch } = await import('undici');
   const idle = new AbortController();
   const timer = setTimeout(() => idle.abort(), idleTimeoutMs);
+  const stopped = combineAbortSignals(idle.signal, signal);
   // On Node 20, undici cannot read the listener limit of a signal from combineAbortSignals.
-  const combinedSignal = AbortSignal.any(signal === undefined ? [idle.signal] : [idle.signal, signal]);
+  const request = new AbortController();
+  whenAborted(stopped, () => request.abort(stopped.reason));
   let received = 0;
   const trackProgress = async function* (chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
     for await (const chunk of chunks) {
@@ -72,10 +75,11 @@ async function downloadOnce(url: URL, to: string, options: DownloadOptions): Pro
   try {
     // Many proxies allow a tunnel only to port 443, so plain HTTP goes without one.
     dispatcher = new EnvHttpProxyAgent({ proxyTunnel: false });
-    const response = await fetch(url, { dispatcher, signal: combinedSignal, headers: { 'accept-encoding': 'identity' } });
+    stopped.throwIfAborted();
+    const response = await fetch(url, { dispatcher, signal: request.signal, headers: { 'accept-encoding': 'identity' } });
     if (!response.ok || response.body === null) throw new Error(`the server returned ${response.status} ${response.statusText}`.trim());
     progress(`Downloading ${redactUrl(url)}${sizeSuffix(response.headers.get('content-length'))}`);
-    await pipeline(response.body, trackProgress, createWriteStream(to), { signal: combinedSignal });
+    await pipeline(response.body, trackProgress, createWriteStream(to), { signal: stopped });
     return null;
   } catch (cause) {
     if (idle.signal.aborted)

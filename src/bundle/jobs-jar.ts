@@ -86,7 +86,10 @@ export async function obtainJobsJar(options: ObtainBundleOptions, module: JavaMo
   return saveJar(path, sources, await build(module, jobsDir, options));
 }
 
-/** Puts the jar of every module where the npm package has it, so that an installed fams-ops never compiles. Throws like obtainJobsJar. */
+/**
+ * Puts the jar of every module where the npm package has it, so that an installed fams-ops never compiles. Throws like obtainJobsJar.
+ * @public used by scripts/jobs-jar.mjs
+ */
 export async function packageJars(options: ObtainBundleOptions): Promise<void> {
   for (const module of JAVA_MODULES) {
     const { path } = await obtainJobsJar(options, module);

@@ -61,7 +61,7 @@ describeGenerations(
       for (const host of [1, 2]) await faults.signal(host, 'kafka', 'STOP');
       const whileSilent = await fams.run('start', ...brokerOn(3));
       for (const host of [1, 2]) await faults.signal(host, 'kafka', 'CONT');
-      expect([whileSilent.code, whileSilent.error?.what]).toEqual([5, expect.stringContaining('no running broker answers')]);
+      expect([whileSilent.code, whileSilent.error.what]).toEqual([5, expect.stringContaining('no running broker answers')]);
       await shell(3, 'rm -r kafka-logs/clicks-0');
       await fams.succeed('start');
       await expectAllRecords('clicks', 3);

@@ -2,13 +2,14 @@
 import { formatOpenTransactions } from '../../model/queries/transactions.js';
 import { readFetchableEndOffsets } from '../../kafka/live.js';
 import { AppError, toAppError } from '../../errors/app-error.js';
-import type { FetchedRecord, OffsetBounds } from '../../model/kafka-admin.js';
+import type { FetchedRecord } from '../../model/kafka-admin.js';
 import type { TopicState } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
 import { parseSeekPosition, type SeekPosition } from '../../model/seek-position.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 import { requireTopic, withKafkaAdmin, type KafkaAdminContext } from '../../run/kafka-context.js';
 import { startOffsetOf, type LogOffsetRange } from './tail/start-offset.js';
+import { boundsText, noRecordsMessage, rangeText } from './tail/notes.js';
 import { createPrefetchingFetch, type FetchStart } from './tail/prefetch.js';
 import {
   containsText,
@@ -75,20 +76,6 @@ export function tail(options: TopicTailOptions): Promise<Outcome<TopicTailResult
     const result = { topic: topic.name, records: run.printed };
     return { cluster: kafka.cluster.name, ok: run.complete, exitCode: run.complete ? 0 : 3, result };
   });
-}
-
-const boundsText = ({ earliest, latest }: OffsetBounds): string =>
-  earliest === latest
-    ? `the first record since that time is at offset ${earliest}.`
-    : `the first record since that time is between offsets ${earliest} and ${latest}. Starting at ${earliest}.`;
-
-const rangeText = ({ first, highWatermark: end }: PartitionLog): string =>
-  end > first ? `valid offsets are ${first} to ${end - 1}` : 'the partition is empty';
-
-/** Message for when no records were found. `read` is the number of readable partitions; `whole` is true if all were readable. */
-export function noRecordsMessage(topic: string, { read, whole }: { readonly read: number; readonly whole: boolean }): string {
-  if (whole) return `Topic ${topic} is empty.`;
-  return read === 0 ? `Could not determine whether ${topic} has records.` : `The other partitions of ${topic} are empty.`;
 }
 
 class TopicTail {

@@ -98,10 +98,10 @@ class AvroReader {
   }
 
   private primitive(type: Type): unknown {
-    const { value, offset }: { readonly value: unknown; readonly offset: number } = type.decode(this.bytes, this.offset);
-    if (offset < this.offset) throw mismatch();
-    this.offset = offset;
-    return value;
+    const decoded: { readonly value: unknown; readonly offset: number } = type.decode(this.bytes, this.offset);
+    if (decoded.offset < this.offset) throw mismatch();
+    this.offset = decoded.offset;
+    return decoded.value;
   }
 }
 

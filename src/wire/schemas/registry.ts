@@ -37,7 +37,8 @@ async function get({ url, auth, tls, signal }: RegistryAccess, path: string): Pr
   try {
     const request = (target.protocol === 'https:' ? httpsRequest : httpRequest)(target, options);
     // The response reports an error that comes after its headers.
-    const [response]: readonly unknown[] = await once(request.on('error', () => undefined).end(), 'response');
+    const received: readonly unknown[] = await once(request.on('error', () => undefined).end(), 'response');
+    const [response] = received;
     if (!(response instanceof IncomingMessage)) throw new Error('there is no response');
     let body = '';
     for await (const chunk of response.setEncoding('utf8')) {

@@ -9,16 +9,18 @@ import { avroDecoder } from '../../../src/wire/schemas/avro.js';
 import { protobufDecoder } from '../../../src/wire/schemas/protobuf.js';
 import { FUZZ_SEED } from '../../support/fuzz/fuzz-limits.js';
 
-const NODE = JSON.stringify({
+const NODE_SCHEMA: avro.Schema = {
   type: 'record',
   name: 'Node',
   fields: [
-    { name: 'text', type: ['string', 'null'], default: null },
+    { name: 'text', type: ['string', 'null'] },
     { name: 'numbers', type: { type: 'map', values: { type: 'array', items: { type: 'long', logicalType: 'timestamp-millis' } } } },
     { name: 'nulls', type: { type: 'array', items: 'null' } },
     { name: 'next', type: ['null', 'Node'] },
   ],
-});
+};
+// Confluent's serializers accept a default that is not of the first type of its union.
+const NODE = JSON.stringify(NODE_SCHEMA).replace('["string","null"]', '$&,"default":null');
 const schemaOf = (text: string, references: readonly string[] = []) => ({
   type: '',
   text,
@@ -29,7 +31,7 @@ describe('Avro', () => {
   const decode = avroDecoder(schemaOf(NODE));
 
   it("reads what avsc's own encoder writes", () => {
-    const type = avro.parse(NODE.replace(',"default":null', ''));
+    const type = avro.Type.forSchema(NODE_SCHEMA);
     const numbers = fc.dictionary(fc.stringMatching(/^[a-z"]{0,3}$/), fc.array(fc.integer()));
     const node = fc.record({
       text: fc.option(fc.string({ unit: 'grapheme' })),

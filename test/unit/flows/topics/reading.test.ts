@@ -1,7 +1,7 @@
 // Reading forwards or backwards never skips or repeats a record, for any offset gaps and fetch size.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { noRecordsMessage } from '../../../../src/flows/topics/tail.js';
+import { noRecordsMessage } from '../../../../src/flows/topics/tail/notes.js';
 import {
   readLastRecords,
   readOffsetRange,
