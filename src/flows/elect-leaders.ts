@@ -61,8 +61,10 @@ export async function decideElections({ resolved, facts, metadata }: ClusterObse
 }
 
 function describeElection(election: UncleanElection): string {
+  const earliest = Math.min(...election.candidates.map(({ start = 0 }) => start));
   const replicas = election.candidates.map(
-    ({ broker, end, epoch }) => `broker ${broker} ends at offset ${end}${epoch < 0 ? '' : ` in leader epoch ${epoch}`}`,
+    ({ broker, start = 0, end, epoch }) =>
+      `broker ${broker} ${start > earliest ? `begins only at offset ${start} and ` : ''}ends at offset ${end}${epoch < 0 ? '' : ` in leader epoch ${epoch}`}`,
   );
   return `${partitionName(election)}: ${replicas.join(', ')}, so broker ${election.leader} leads`;
 }

@@ -20,13 +20,28 @@ export interface BrokerChange {
 export const restartsBroker = (action: Action): boolean =>
   action.kind === 'segments-restart' || componentsRestartedBy(action).includes(KAFKA_COMPONENT);
 
-export function unreadReplicaRisks(host: string, { unread }: ReplicaComparison): readonly Risk[] {
+function unreadReplicaRisks(host: string, { unread }: ReplicaComparison): readonly Risk[] {
   const reason = unread.get(host);
   const remedy = 'Run "fams-ops verify" for the cause, and try again once it is gone.';
   return reason === undefined
     ? []
     : [{ name: 'data-loss', detail: `could not check that its replicas are complete: ${reason}`, lasting: true, remedy }];
 }
+
+/** For a start while Kafka's metadata cannot be read. The intact replicas must lead before the others can be copied from them. */
+export function blindStartRisks(host: string, comparison: ReplicaComparison, brokerHosts: readonly string[]): readonly Risk[] {
+  const own = comparison.incomplete.filter((replica) => replica.host === host);
+  if (own.length === 0) return unreadReplicaRisks(host, comparison);
+  const intact = brokerHosts.filter((name) => !comparison.incomplete.some((replica) => replica.host === name));
+  const remedy =
+    intact.length === 0
+      ? 'Every broker lacks some segments. Put the deleted files back first.'
+      : `Run "fams-ops start controller" and "fams-ops start kafka --limit ${intact.join()}". Then "fams-ops verify" says how to copy the replica again.`;
+  return [{ name: 'data-loss', detail: discardedBy(own), lasting: true, remedy }];
+}
+
+const discardedBy = (replicas: readonly IncompleteReplica[]): string =>
+  `${formatList(replicas.map(describeIncomplete), 3)}, and would discard those records as the leader`;
 
 /** A move can make the replica the preferred leader, which Kafka then elects by itself, or remove the replicas that have its records. */
 export function moveRisks(
@@ -69,7 +84,7 @@ function risksOfLeading(
   const byHost = groupBy(incomplete, ({ host }) => host);
   return [...groupBy(atRisk, ({ host }) => host)].map(([host, own]) => ({
     name: 'data-loss',
-    detail: `${formatList(own.map(describeIncomplete), 3)}, and would discard those records as the leader`,
+    detail: discardedBy(own),
     lasting: true,
     remedy: incompleteReplicaRemedy(byHost.get(host) ?? own, canReplace && registeredBrokerIds(metadata).has(own[0].broker)).fix,
   }));

@@ -1,5 +1,6 @@
 # first-segments.sh BASE LOG_DIR...: lists what tells whether somebody has deleted segments. Read-only. Prints
 #   first PATH             the oldest segment of each replica
+#   start REPLICA OFFSET   where its oldest leader epoch begins. Kafka moves that along when it deletes segments.
 #   deleted PATH           each segment that the broker has open under its own name, although it is gone. Kafka renames one before deleting it.
 #   trimmed REPLICA BASE   the oldest segment that segments-delete.sh has kept
 # requires: nothing
@@ -12,6 +13,7 @@ for dir; do
     [ ! -d "$replica" ] || { [ -r "$replica" ] && [ -x "$replica" ]; } || { echo "cannot read $replica" >&2 && exit 1; }
     for segment in "$replica"/*.log; do
       [ ! -e "$segment" ] || printf 'first %s\n' "$segment"
+      { read -r _ && read -r _ && read -r _ offset && echo "start ${replica##*/} $offset"; } 2>/dev/null <"$replica/leader-epoch-checkpoint"
       break
     done
   done

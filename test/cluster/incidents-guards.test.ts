@@ -67,6 +67,27 @@ describeGenerations(
       await expectAllRecords('clicks', 3);
     });
 
+    it.runIf(generation === KAFKA_4)('holds back a stopped broker that lacks a segment in the middle', async () => {
+      await fams.succeed('stop', ...brokerOn(1));
+      await shell(1, 'rm "$(ls kafka-logs/clicks-0/*.log | sed -n 2p)"');
+      expect((await fams.fail(5, 'RISK_REFUSED', 'start')).todo.join()).toContain('kafka-logs/clicks-0');
+      await shell(1, 'rm -r kafka-logs/clicks-0');
+      await fams.succeed('start');
+      await expectAllRecords('clicks', 1);
+    });
+
+    it.runIf(generation === KAFKA_4)('starts the intact brokers first if segments were deleted while all were stopped', async () => {
+      await fams.succeed('stop', '--yes');
+      await deleteFirstSegment(3, 'orders');
+      const intact = [1, 2].map((host) => bed.address(host)).join();
+      expect((await fams.fail(5, 'RISK_REFUSED', 'start')).todo.join()).toContain(`start kafka --limit ${intact}`);
+      await fams.succeed('start', 'controller');
+      await fams.succeed('start', 'kafka', '--limit', intact);
+      const [finding] = await problems('kafka.corruption');
+      for (const { argv, host } of finding?.commands ?? []) await (host === null ? fams.succeed(...argv.slice(1)) : faults.run(3, argv));
+      await expectAllRecords('orders', 3);
+    });
+
     it.runIf(generation === KAFKA_4)('reports the records that Kafka cuts from a segment whose index it rebuilds', async () => {
       await fams.succeed('stop', ...brokerOn(2));
       const segment = `kafka-logs/orders-0/${FIRST_SEGMENT}`;

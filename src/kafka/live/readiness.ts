@@ -37,7 +37,11 @@ export function assessBrokerReadiness(replies: readonly BrokerMetadataReply[], m
   const outOfSync = outOfSyncReplicas(ids, metadata);
   const leaderless = leaderlessPartitions(ids, metadata).map(partitionName);
   const pending = [
-    ...(leaderless.length === 0 ? [] : [`${pluralize(leaderless.length, 'partition')} without a leader (${formatList(leaderless, 3)})`]),
+    ...(leaderless.length === 0
+      ? []
+      : [
+          `${pluralize(leaderless.length, 'partition')} without a leader (${formatList(leaderless, 3)}; if that lasts, "fams-ops verify" says why)`,
+        ]),
     ...(outOfSync.length === 0 ? [] : [`${pluralize(outOfSync.length, 'replica')} still catching up (${formatList(outOfSync, 3)})`]),
   ];
   const detail = `brokers ${formatList(ids.map(String))} registered and responding, ${pending.join('; ') || 'all replicas in sync'}`;

@@ -10,6 +10,8 @@ export interface ReplicaLogEnd {
   readonly end: number;
   /** The leader epoch of the last record; -1 if unknown. */
   readonly epoch: number;
+  /** The base offset of the oldest segment. It decides between logs that end alike, because followers delete what their leader lacks. */
+  readonly start?: number;
 }
 
 /** Reads the log ends of a broker's replicas, keyed by `topic/partition`. Throws unless the broker reports all of them. */
@@ -45,7 +47,7 @@ export const createUncleanLeaderChooser =
           if (end === undefined) throw logEndUnavailableError(`broker ${broker}`, `it did not report the log end offset of ${name}`);
           return { broker, ...end };
         })
-        .toSorted((a, b) => b.epoch - a.epoch || b.end - a.end);
+        .toSorted((a, b) => b.epoch - a.epoch || b.end - a.end || (a.start ?? 0) - (b.start ?? 0));
       const [best] = ranked;
       return best === undefined ? [] : [{ topic, partition, lost, leader: best.broker, end: best.end, candidates: ranked }];
     });

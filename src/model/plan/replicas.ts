@@ -26,7 +26,7 @@ export interface UncleanElection extends PartitionId {
   /** The new leader's log end offset. Records from this offset on are lost. */
   readonly end: number;
   /** The replicas that were compared, best first. `epoch` is the leader epoch of the last record, or -1. */
-  readonly candidates: readonly { readonly broker: number; readonly end: number; readonly epoch: number }[];
+  readonly candidates: readonly { readonly broker: number; readonly end: number; readonly epoch: number; readonly start?: number }[];
 }
 
 export const partitionName = ({ topic, partition }: PartitionId): string => `${topic}/${partition}`;

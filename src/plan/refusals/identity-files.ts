@@ -103,7 +103,8 @@ function missingIdentityRefusal(subject: InstanceWithHostFacts, path: string, is
       'If "fams-ops destroy --data" was interrupted, run it again to resume.',
       ...(isReplaceable ? [failedDiskRemedy(host.name).fix] : []),
       ...commands.map(
-        (command) => `Only if the data is permanently lost and you want to start with an empty directory, run on ${host.name}: ${command}`,
+        (command) =>
+          `Only if the data is permanently lost, "fams-ops provision" can start with an empty directory. To allow that, run on ${host.name}: ${command}`,
       ),
     ],
   });

@@ -4,12 +4,12 @@ import { errorReasonOf } from '../../errors/app-error.js';
 import { kafkaGenerationOf } from '../../kafka/index.js';
 import type { Action, Risk, Stage } from '../../model/plan/action.js';
 import { harmfulClocks } from '../../model/queries/clocks.js';
-import { KAFKA_COMPONENT, placedInstancesOf, quorumMembersOf, runningBrokerId } from '../../model/queries/instances.js';
+import { instanceHoldsData, KAFKA_COMPONENT, placedInstancesOf, quorumMembersOf, runningBrokerId } from '../../model/queries/instances.js';
 import {
+  blindStartRisks,
   incompleteReplicaRisks,
   moveRisks,
   restartsBroker,
-  unreadReplicaRisks,
   type BrokerChange,
 } from '../../plan/incomplete-replica-risks.js';
 import type { ClusterObservation } from '../observe.js';
@@ -31,7 +31,8 @@ export async function guardBrokers(stages: readonly Stage[], observation: Observ
   const comparing = compare(observation, context);
   const ofReplicas = (change: BrokerChange, comparison: ReplicaComparison): readonly Risk[] => {
     if (metadata.ok) return incompleteReplicaRisks(change, comparison, metadata.value, followerFetching);
-    return change.starts && !change.stops ? unreadReplicaRisks(change.action.host, comparison) : [];
+    const hosts = placedInstancesOf(resolved, KAFKA_COMPONENT).map(({ instance }) => instance.host.name);
+    return change.starts && !change.stops ? blindStartRisks(change.action.host, comparison, hosts) : [];
   };
   const assess = async (change: BrokerChange): Promise<readonly [Action, readonly Risk[]]> => {
     const [ofHost, comparison] = await Promise.all([change.starts ? hostRisks(change.action, observation, context) : [], comparing]);
@@ -48,7 +49,7 @@ export async function guardBrokers(stages: readonly Stage[], observation: Observ
   return stages.map((stage) => ({ ...stage, actions: stage.actions.map(withRisks) }));
 }
 
-/** A cluster that is down must still start. One that runs, but does not answer, can wait. */
+/** A cluster that is down must still start, so only proof holds a broker back. One that runs, but does not answer, can wait. */
 async function compare(
   { resolved, facts, metadata }: Observation,
   { createAdmin, live }: GuardContext,
@@ -56,7 +57,9 @@ async function compare(
   if (metadata.ok) return createAdmin(resolved, live, undefined, metadata.value).compareReplicas?.(metadata.value);
   const runs = ({ instance }: PlacedInstance): boolean => facts.get(instance.host.name)?.services[instance.component]?.state === 'running';
   const isUp = quorumMembersOf(resolved).every(runs) && placedInstancesOf(resolved, KAFKA_COMPONENT).some(runs);
-  return isUp ? createAdmin(resolved, live).compareReplicaFiles?.() : undefined;
+  if (!isUp && !placedInstancesOf(resolved, KAFKA_COMPONENT).some((broker) => instanceHoldsData(broker, facts))) return undefined;
+  const comparison = await createAdmin(resolved, live).compareReplicaFiles?.();
+  return isUp || comparison === undefined ? comparison : { ...comparison, unread: new Map() };
 }
 
 /** When all brokers stop, none takes over. */

@@ -1,9 +1,14 @@
 // Compares the replicas of a Kafka 4 cluster.
+import { errorReasonOf } from '../../../errors/app-error.js';
 import { replicaName } from '../../../model/corruption.js';
-import type { ReplicaComparison } from '../../../model/incomplete-replicas.js';
+import type { IncompleteReplica, ReplicaComparison } from '../../../model/incomplete-replicas.js';
 import type { KafkaAdmin } from '../../../model/kafka-admin.js';
 import type { ClusterMetadata } from '../../../model/observed.js';
-import { KAFKA_COMPONENT, placedInstancesOf } from '../../../model/queries/instances.js';
+import { KAFKA_COMPONENT, placedInstancesOf, runningBrokerId } from '../../../model/queries/instances.js';
+import { activePartitions, registeredBrokerIds } from '../../../model/queries/topics.js';
+import { combineAbortSignals } from '../../../util/signals.js';
+import { replicasWithGaps } from '../../live/replica-comparison/gaps.js';
+import { LISTING_MS } from '../../live/replica-comparison/listing.js';
 import { sumOf } from '../../../util/collections.js';
 import { compareReplicas, type LateStart } from '../../live/replica-comparison/compare.js';
 import { retentionJudgeOf } from '../../live/replica-comparison/retention.js';
@@ -12,7 +17,7 @@ import { nodeConfigOf } from '../config/node-config.js';
 import { readBrokerConfig } from './configs.js';
 import { withBroker, type AdminContext } from './connections.js';
 
-export function compareKraftReplicas(
+export async function compareKraftReplicas(
   context: AdminContext,
   admin: Pick<KafkaAdmin, 'listOffsets' | 'offsetsForTime'>,
   metadata: ClusterMetadata,
@@ -29,5 +34,30 @@ export function compareKraftReplicas(
     const own = (await files.get(replica.host))?.replicas.find((one) => replicaName(one) === replicaName(replica));
     return sumOf(own?.segments ?? [], ({ bytes }) => bytes);
   };
-  return compareReplicas(context, admin, metadata, retentionJudgeOf({ ...admin, topicDefaults, bytesOf, now: Date.now }));
+  const [comparison, gaps] = await Promise.all([
+    compareReplicas(context, admin, metadata, retentionJudgeOf({ ...admin, topicDefaults, bytesOf, now: Date.now })),
+    compareStoppedBrokers(context, metadata),
+  ]);
+  const isKnown = (gap: IncompleteReplica): boolean => comparison.incomplete.some(({ host, dir }) => host === gap.host && dir === gap.dir);
+  const incomplete = [...comparison.incomplete, ...gaps.incomplete.filter((gap) => !isKnown(gap))];
+  return { incomplete, unread: new Map([...gaps.unread, ...comparison.unread]) };
+}
+
+/** Lists every segment, so it runs only while a broker is stopped. A running one has a deleted segment open. */
+async function compareStoppedBrokers({ resolved, live }: AdminContext, metadata: ClusterMetadata): Promise<ReplicaComparison> {
+  const running = registeredBrokerIds(metadata);
+  const holders = new Set(activePartitions(metadata).flatMap(({ replicas }) => replicas));
+  const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT).filter(
+    (broker) => holders.has(runningBrokerId(broker)) && live.isReachable(broker.instance.host.name),
+  );
+  const unread = new Map<string, string>();
+  if (brokers.every((broker) => running.has(runningBrokerId(broker)))) return { incomplete: [], unread };
+  const signal = combineAbortSignals(live.signal, AbortSignal.timeout(LISTING_MS));
+  const reads = brokers.map(async (broker) => {
+    const files = await readBrokerFiles(broker, { session: (host) => live.session(host), signal }).catch((error: unknown) => {
+      if (!running.has(runningBrokerId(broker))) unread.set(broker.instance.host.name, errorReasonOf(error));
+    });
+    return [runningBrokerId(broker), files?.replicas ?? []] as const;
+  });
+  return { incomplete: replicasWithGaps(new Map(await Promise.all(reads)), metadata), unread };
 }

@@ -2,6 +2,7 @@
 import { KAFKA_COMPONENT, runningBrokerId, placedInstancesOf } from '../../../model/queries/instances.js';
 import { toAppError } from '../../../errors/app-error.js';
 import { createUncleanLeaderChooser, logEndUnavailableError } from '../../live/unclean-election.js';
+import { readBrokerListing } from '../../live/replica-comparison/listing.js';
 import { loadAdminCredentials } from './admin-certificate.js';
 import { withBroker } from './connections.js';
 import { readLogEndOffsets } from './records.js';
@@ -16,14 +17,19 @@ export const chooseKraftUncleanLeaders = createUncleanLeaderChooser(async (id, p
   const context = { resolved, live, deadlineMs: REQUEST_TIMEOUT_MS, access: () => loadAdminCredentials(resolved, live) };
   const placed = placedInstancesOf(resolved, KAFKA_COMPONENT).find((broker) => runningBrokerId(broker) === id);
   if (placed === undefined) throw logEndUnavailableError(name, 'it is not in the inventory');
-  const reading = Promise.all([withBroker(context, id, (broker) => readLogEndOffsets(broker, partitions)), readLeaderEpochs(placed, live)]);
-  const [ends, epochs] = await reading.catch((error: unknown) => {
+  const reading = Promise.all([
+    withBroker(context, id, (broker) => readLogEndOffsets(broker, partitions)),
+    readLeaderEpochs(placed, live),
+    readBrokerListing(placed, live),
+  ]);
+  const [ends, epochs, { replicas }] = await reading.catch((error: unknown) => {
     throw logEndUnavailableError(name, toAppError(error).message);
   });
   return new Map(
     [...ends].map(([partition, end]) => {
       if (!end.ok) throw logEndUnavailableError(name, `${end.reason} for ${partition}`);
-      return [partition, { end: end.value, epoch: lastRecordEpoch(epochs.get(partition) ?? [], end.value) }];
+      const start = replicas.get(partition.replace('/', '-'))?.first ?? 0;
+      return [partition, { start, end: end.value, epoch: lastRecordEpoch(epochs.get(partition) ?? [], end.value) }];
     }),
   );
 });

@@ -3,7 +3,7 @@
 import { errorReasonOf } from '../../../errors/app-error.js';
 import type { HostName } from '../../../model/cluster.js';
 import { replicaName } from '../../../model/corruption.js';
-import type { IncompleteReplica, ReplicaComparison } from '../../../model/incomplete-replicas.js';
+import { describeIncomplete, type IncompleteReplica, type ReplicaComparison } from '../../../model/incomplete-replicas.js';
 import type { KafkaAdmin } from '../../../model/kafka-admin.js';
 import type { LiveCluster } from '../../../model/live.js';
 import type { ClusterMetadata, PartitionState } from '../../../model/observed.js';
@@ -58,7 +58,8 @@ export async function compareReplicas(
   const read = await readListings(hosts);
   const { incomplete, unread } = await incompleteAmong(read.listings, admin, metadata, unexpiredAmong);
   const failed = read.failures.map(({ host, reason }) => [host, reason] as const);
-  return { incomplete, unread: new Map([...(unexpiredAmong === null ? [] : withoutReadablePeer(read, metadata)), ...unread, ...failed]) };
+  const unjudged = unexpiredAmong === null ? [] : [...withoutReadablePeer(read, metadata), ...cutWithoutLeader(read.listings, metadata)];
+  return { incomplete, unread: new Map([...unjudged, ...unread, ...failed]) };
 }
 
 /** The hosts with a replica that does not begin at offset 0, and whose in-sync peers are all unreadable. */
@@ -89,10 +90,30 @@ export function unexplainedLateStarts(listings: readonly BrokerListing[]): Repli
   return new Map(entries);
 }
 
-export const compareReplicaFiles = async (hosts: Hosts): Promise<ReplicaComparison> => ({
-  incomplete: [],
-  unread: unexplainedLateStarts((await readListings(hosts)).listings),
-});
+/** The replicas whose files begin after their own log start offset, and after those of a peer. That needs no running broker. */
+export function cutReplicas(listings: readonly BrokerListing[]): readonly LateStart[] {
+  return listings.flatMap(({ broker, host, replicas }) =>
+    [...replicas].flatMap(([name, { dir, first, logStart, isTrimmed }]) => {
+      if (first === null || logStart === null || isTrimmed || logStart >= first) return [];
+      const sources = listings.filter((peer) => (peer.replicas.get(name)?.first ?? Infinity) < first).map((peer) => peer.broker);
+      const dash = name.lastIndexOf('-');
+      const id = { topic: name.slice(0, dash), partition: Number(name.slice(dash + 1)) };
+      return sources.length === 0 ? [] : [{ ...id, broker, host, dir, from: logStart, to: first, sources }];
+    }),
+  );
+}
+
+/** Deleting such a replica is no remedy: Kafka may be waiting for it to lead. */
+function cutWithoutLeader(listings: readonly BrokerListing[], metadata: ClusterMetadata): ReplicaComparison['unread'] {
+  const offline = new Set(activePartitions(metadata).flatMap((partition) => (partition.leader < 0 ? replicaName(partition) : [])));
+  const cut = offline.size === 0 ? [] : cutReplicas(listings).filter((replica) => offline.has(replicaName(replica)));
+  return new Map(cut.map((replica) => [replica.host, `${describeIncomplete(replica)}, and the partition has no leader to compare with`]));
+}
+
+export async function compareReplicaFiles(hosts: Hosts): Promise<ReplicaComparison> {
+  const { listings } = await readListings(hosts);
+  return { incomplete: cutReplicas(listings), unread: unexplainedLateStarts(listings) };
+}
 
 export async function incompleteAmong(
   listings: readonly BrokerListing[],

@@ -13,6 +13,8 @@ export interface ReplicaListing {
   readonly first: number | null;
   /** Whether `topics trim` or `provision` has deleted the segments before it. */
   readonly isTrimmed: boolean;
+  /** The log start offset according to the leader epoch checkpoint; null without one. */
+  readonly logStart: number | null;
   /** The base offset of the oldest segment that only the running broker still has open. */
   readonly deleted: number | null;
 }
@@ -37,9 +39,10 @@ export async function readBrokerListing(broker: PlacedInstance, live: LiveCluste
 
 export function parseListing(text: string): BrokerListing['replicas'] {
   const trimmed = new Set(text.match(/(?<=^trimmed ).*/gm));
+  const logStarts = new Map([...text.matchAll(/^start (\S+) (\d+)$/gm)].map(([, name, offset]) => [name, Number(offset)]));
   const replicas = new Map<string, ReplicaListing>();
   for (const [, kind, dir = '', name = '', base = ''] of text.matchAll(/^(first|deleted) (.*\/([\w.-]+-\d+))\/(\d{20})\.log$/gm)) {
-    const known = replicas.get(name) ?? { dir, first: null, isTrimmed: false, deleted: null };
+    const known = replicas.get(name) ?? { dir, first: null, isTrimmed: false, logStart: logStarts.get(name) ?? null, deleted: null };
     const offset = Number(base);
     if (kind === 'first') replicas.set(name, { ...known, dir, first: offset, isTrimmed: trimmed.has(`${name} ${base}`) });
     else replicas.set(name, { ...known, deleted: Math.min(known.deleted ?? offset, offset) });

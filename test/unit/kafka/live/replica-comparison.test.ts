@@ -6,7 +6,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { loadRemoteScript } from '../../../../src/hosts/session/scripts.js';
-import { incompleteAmong, unexplainedLateStarts, withoutReadablePeer } from '../../../../src/kafka/live/replica-comparison/compare.js';
+import {
+  cutReplicas,
+  incompleteAmong,
+  unexplainedLateStarts,
+  withoutReadablePeer,
+} from '../../../../src/kafka/live/replica-comparison/compare.js';
+import { replicasWithGaps } from '../../../../src/kafka/live/replica-comparison/gaps.js';
 import { parseListing, type BrokerListing } from '../../../../src/kafka/live/replica-comparison/listing.js';
 import { retentionJudgeOf } from '../../../../src/kafka/live/replica-comparison/retention.js';
 import { actionHead, type Action } from '../../../../src/model/plan/action.js';
@@ -113,13 +119,14 @@ describe('first-segments.sh', () => {
     const dir = join(base, 'logs with space', 't-0');
     for (const path of [dir, join(base, 'run')]) mkdirSync(path, { recursive: true });
     writeFileSync(join(base, 'run', 'kafka.child'), `${process.pid} 1 boot\n`);
+    writeFileSync(join(dir, 'leader-epoch-checkpoint'), '0\n2\n3 10\n4 25\n');
     const files = [0, 10, 20, 30].map((offset) => openSync(join(dir, segmentName(offset)), 'w'));
     renameSync(join(dir, segmentName(0)), join(dir, `${segmentName(0)}.deleted`));
     rmSync(join(dir, `${segmentName(0)}.deleted`));
     rmSync(join(dir, segmentName(20)));
     const output = execFileSync('sh', ['-c', loadRemoteScript('first-segments'), 'sh', base, join(dir, '..')], { encoding: 'utf8' });
     for (const file of files) closeSync(file);
-    expect([...parseListing(output)]).toEqual([['t-0', { dir, first: 10, deleted: 20, isTrimmed: false }]]);
+    expect([...parseListing(output)]).toEqual([['t-0', { dir, first: 10, deleted: 20, isTrimmed: false, logStart: 10 }]]);
   });
 });
 
@@ -151,4 +158,37 @@ it('a reassignment is a risk if it keeps an incomplete replica', () => {
       true,
     );
   expect([risksOf([1, 0, 2]), risksOf([0, 2, 3])]).toMatchObject([[{ name: 'data-loss' }], []]);
+});
+
+it('tells a deletion from retention without a running broker', () => {
+  const trimmed = `trimmed t-0 ${'5'.padStart(20, '0')}`;
+  const cutOf = (more: string, peerFirst = 0) => cutReplicas([listingOf(0, peerFirst), listingOf(1, 5, more)]);
+  expect(cutOf('start t-0 2')).toMatchObject([{ topic: 't', partition: 0, host: 'h1', from: 2, to: 5, sources: [0] }]);
+  expect([cutOf('start t-0 5'), cutOf(`start t-0 2\n${trimmed}`), cutOf('start t-0 2', 5)]).toEqual([[], [], []]);
+});
+
+describe('a gap in a stopped replica', () => {
+  const metadata = { ...metadataWith({}), brokers: metadataWith({}).brokers.slice(0, 2) };
+  const filesOf = (bases: readonly number[], missing = -1) => {
+    const segments = bases.map((base, i) => ({ base: String(base), bytes: (bases[i + 1] ?? END) - base, newestMs: 0 }));
+    return [{ topic: 't', partition: 0, host: 'h', logDir: '/d', wasCompacted: false, segments: segments.filter((_, i) => i !== missing) }];
+  };
+
+  it.each(Array.from({ length: 40 }, (_, i) => i))('is found, and never invented (seed %i)', (seed) => {
+    const random = new Random(seed);
+    const bases = (): readonly number[] =>
+      [...new Set(Array.from({ length: 12 }, () => random.between(0, END - 1)))].toSorted((a, b) => a - b);
+    const gapsOf = (peer: readonly number[], own: readonly number[], missing?: number) =>
+      replicasWithGaps(
+        new Map([
+          [0, filesOf(peer)],
+          [2, filesOf(own, missing)],
+        ]),
+        metadata,
+      );
+    const own = bases();
+    const missing = random.between(1, own.length - 2);
+    expect(gapsOf(bases(), own)).toEqual([]);
+    expect(gapsOf(own, own, missing)).toMatchObject([{ broker: 2, dir: '/d/t-0', from: own[missing], to: own[missing + 1], sources: [0] }]);
+  });
 });

@@ -52,15 +52,20 @@ it('ignores an epoch without records', () => {
   ]);
 });
 
-it('prefers the newest leader epoch to the longest log', async () => {
-  const ends: Readonly<Record<number, ReplicaLogEnd>> = { 1: { end: 900, epoch: 3 }, 2: { end: 500, epoch: 4 }, 3: { end: 400, epoch: 4 } };
+it('prefers the newest leader epoch, then the longest log, then the oldest segment', async () => {
+  const ends: Readonly<Record<number, ReplicaLogEnd>> = {
+    1: { end: 900, epoch: 3 },
+    2: { end: 500, epoch: 4 },
+    3: { end: 400, epoch: 4 },
+    4: { start: 100, end: 500, epoch: 4 },
+  };
   const choose = createUncleanLeaderChooser((id) => Promise.resolve(new Map([['t/0', ends[id] ?? { end: 0, epoch: -1 }]])));
   const unused = (): never => {
     throw new Error('no host is needed');
   };
   const live: LiveCluster = { signal: new AbortController().signal, isReachable: () => true, session: unused, dial: unused };
-  const partition = { topic: 't', partition: 0, followers: [1, 2, 3], down: [] };
-  const candidates = [2, 3, 1].map((broker) => ({ broker, ...ends[broker] }));
+  const partition = { topic: 't', partition: 0, followers: [4, 1, 2, 3], down: [] };
+  const candidates = [2, 4, 3, 1].map((broker) => ({ broker, ...ends[broker] }));
   expect(await choose([0], [partition], resolvedCluster(), live)).toEqual([
     { topic: 't', partition: 0, lost: [0], leader: 2, end: 500, candidates },
   ]);

@@ -1,0 +1,56 @@
+// Finds segments that are missing from the middle of a stopped broker's replica.
+// Without compaction, all replicas store the same bytes for the same offsets. A gap stays unseen if their segments begin far apart.
+import { replicaName } from '../../../model/corruption.js';
+import type { IncompleteReplica } from '../../../model/incomplete-replicas.js';
+import type { ClusterMetadata } from '../../../model/observed.js';
+import { activePartitions, isCompacted, registeredBrokerIds } from '../../../model/queries/topics.js';
+import type { ReplicaFiles, Segment } from '../../../model/segments.js';
+
+/** Each closed segment, with the offset at which the next one begins. */
+const rangesOf = (segments: readonly Segment[]) =>
+  segments.slice(0, -1).map(({ base, bytes }, i) => ({ from: Number(base), to: Number(segments[i + 1]?.base), bytes }));
+
+/** The first range of offsets for which the peer's whole segments hold more bytes than the one segment of this replica. */
+function firstGap(own: ReplicaFiles, peer: ReplicaFiles): { readonly from: number; readonly to: number } | undefined {
+  const theirs = rangesOf(peer.segments);
+  let next = 0;
+  for (const { from, to, bytes } of rangesOf(own.segments)) {
+    let sum = 0;
+    for (let range = theirs[next]; range !== undefined && range.to <= to; range = theirs[(next += 1)]) {
+      if (range.from >= from) sum += range.bytes;
+      if (sum > bytes && range.from > from) return { from: range.from, to };
+    }
+  }
+  return undefined;
+}
+
+/** @param files by broker id */
+export function replicasWithGaps(
+  files: ReadonlyMap<number, readonly ReplicaFiles[]>,
+  metadata: ClusterMetadata,
+): readonly IncompleteReplica[] {
+  const running = registeredBrokerIds(metadata);
+  const compacted = new Set(metadata.topics.flatMap(({ name, config }) => (isCompacted(config) ? name : [])));
+  const byName = new Map([...files].map(([broker, replicas]) => [broker, new Map(replicas.map((one) => [replicaName(one), one]))]));
+  return activePartitions(metadata).flatMap(({ topic, partition, leader, replicas, isr }) => {
+    const name = replicaName({ topic, partition });
+    const copies = replicas.flatMap((broker) => {
+      const copy = byName.get(broker)?.get(name);
+      return copy === undefined ? [] : [{ ...copy, broker }];
+    });
+    if (leader < 0 || compacted.has(topic) || copies.some(({ wasCompacted }) => wasCompacted)) return [];
+    return copies.flatMap((own) => {
+      const peers = running.has(own.broker) ? [] : copies.filter(({ broker }) => running.has(broker) && isr.includes(broker));
+      const gaps = peers.flatMap((peer) => {
+        const gap = firstGap(own, peer);
+        return gap === undefined ? [] : [{ ...gap, source: peer.broker }];
+      });
+      const [gap] = gaps;
+      if (gap === undefined) return [];
+      const { broker, host, logDir } = own;
+      return [
+        { topic, partition, broker, host, dir: `${logDir}/${name}`, from: gap.from, to: gap.to, sources: gaps.map(({ source }) => source) },
+      ];
+    });
+  });
+}
