@@ -36,7 +36,7 @@ export function blindStartRisks(host: string, comparison: ReplicaComparison, bro
   const remedy =
     intact.length === 0
       ? 'Every broker lacks some segments. Put the deleted files back first.'
-      : `Run "fams-ops start controller" and "fams-ops start kafka --limit ${intact.join()}". Then "fams-ops verify" says how to copy the replica again.`;
+      : `Run "fams-ops start controller" and "fams-ops start kafka --limit ${intact.join()}". Then "fams-ops verify" says what remains to be done.`;
   return [{ name: 'data-loss', detail: discardedBy(own), lasting: true, remedy }];
 }
 

@@ -2,10 +2,12 @@
 #   first PATH             the oldest segment of each replica
 #   start REPLICA OFFSET   where its oldest leader epoch begins. Kafka moves that along when it deletes segments.
 #   deleted PATH           each segment that the broker has open under its own name, although it is gone. Kafka renames one before deleting it.
+#   removed PATH OFFSET    each replica directory that a stopped broker had flushed up to OFFSET, and that somebody else has removed
 #   trimmed REPLICA BASE   the oldest segment that segments-delete.sh has kept
 # requires: nothing
 run=$1/run/kafka
 shift
+{ read -r pid _ <"$run.child"; } 2>/dev/null
 for dir; do
   [ -e "$dir" ] || continue
   [ -r "$dir" ] && [ -x "$dir" ] || { echo "cannot read $dir" >&2 && exit 1; }
@@ -17,8 +19,12 @@ for dir; do
       break
     done
   done
+  [ -d "/proc/${pid:-none}" ] || while read -r topic partition offset; do
+    [ "${offset:-0}" = 0 ] || [ -d "$dir/$topic-$partition" ] || grep -qsxF "repaired $topic" "$run.down" ||
+      printf 'removed %s %s\n' "$dir/$topic-$partition" "$offset"
+  done 2>/dev/null <"$dir/recovery-point-offset-checkpoint"
 done
 # shellcheck disable=SC2012
-{ read -r pid _ <"$run.child" && ls -l "/proc/$pid/fd" | sed -n 's|^.* -> \(/.*[0-9]\.log\) (deleted)$|deleted \1|p'; } 2>/dev/null
+ls -l "/proc/${pid:-none}/fd" 2>/dev/null | sed -n 's|^.* -> \(/.*[0-9]\.log\) (deleted)$|deleted \1|p'
 sed 's/^/trimmed /' "$run.trimmed" 2>/dev/null
 exit 0

@@ -61,7 +61,7 @@ describeGenerations(
       for (const host of [1, 2]) await faults.signal(host, 'kafka', 'STOP');
       const whileSilent = await fams.run('start', ...brokerOn(3));
       for (const host of [1, 2]) await faults.signal(host, 'kafka', 'CONT');
-      expect([whileSilent.code, whileSilent.error.what]).toEqual([5, expect.stringContaining('no running broker answers')]);
+      expect([whileSilent.code, whileSilent.error.what]).toEqual([5, expect.stringContaining('has lost the files')]);
       await shell(3, 'rm -r kafka-logs/clicks-0');
       await fams.succeed('start');
       await expectAllRecords('clicks', 3);
@@ -79,13 +79,15 @@ describeGenerations(
     it.runIf(generation === KAFKA_4)('starts the intact brokers first if segments were deleted while all were stopped', async () => {
       await fams.succeed('stop', '--yes');
       await deleteFirstSegment(3, 'orders');
+      await shell(3, 'rm -r kafka-logs/clicks-0');
       const intact = [1, 2].map((host) => bed.address(host)).join();
-      expect((await fams.fail(5, 'RISK_REFUSED', 'start')).todo.join()).toContain(`start kafka --limit ${intact}`);
+      const { what, todo } = await fams.fail(5, 'RISK_REFUSED', 'start');
+      expect([what, todo.join()]).toEqual([expect.stringContaining('clicks-0'), expect.stringContaining(`start kafka --limit ${intact}`)]);
       await fams.succeed('start', 'controller');
       await fams.succeed('start', 'kafka', '--limit', intact);
       const [finding] = await problems('kafka.corruption');
       for (const { argv, host } of finding?.commands ?? []) await (host === null ? fams.succeed(...argv.slice(1)) : faults.run(3, argv));
-      await expectAllRecords('orders', 3);
+      for (const { name } of topics) await expectAllRecords(name, 3);
     });
 
     it.runIf(generation === KAFKA_4)('reports the records that Kafka cuts from a segment whose index it rebuilds', async () => {

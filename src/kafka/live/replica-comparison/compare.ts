@@ -90,15 +90,16 @@ export function unexplainedLateStarts(listings: readonly BrokerListing[]): Repli
   return new Map(entries);
 }
 
-/** The replicas whose files begin after their own log start offset, and after those of a peer. That needs no running broker. */
+/** The replicas whose files are gone or begin after their own log start offset, while a peer has them. That needs no running broker. */
 export function cutReplicas(listings: readonly BrokerListing[]): readonly LateStart[] {
   return listings.flatMap(({ broker, host, replicas }) =>
-    [...replicas].flatMap(([name, { dir, first, logStart, isTrimmed }]) => {
-      if (first === null || logStart === null || isTrimmed || logStart >= first) return [];
-      const sources = listings.filter((peer) => (peer.replicas.get(name)?.first ?? Infinity) < first).map((peer) => peer.broker);
+    [...replicas].flatMap(([name, { dir, first, logStart, isTrimmed, removedTo }]) => {
+      const [from, to] = removedTo === undefined ? [logStart, first] : [0, removedTo];
+      if (from === null || to === null || isTrimmed || from >= to) return [];
+      const sources = listings.filter((peer) => (peer.replicas.get(name)?.first ?? Infinity) < to).map((peer) => peer.broker);
       const dash = name.lastIndexOf('-');
       const id = { topic: name.slice(0, dash), partition: Number(name.slice(dash + 1)) };
-      return sources.length === 0 ? [] : [{ ...id, broker, host, dir, from: logStart, to: first, sources }];
+      return sources.length === 0 ? [] : [{ ...id, broker, host, dir, from, to, sources }];
     }),
   );
 }

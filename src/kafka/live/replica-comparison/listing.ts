@@ -17,6 +17,8 @@ export interface ReplicaListing {
   readonly logStart: number | null;
   /** The base offset of the oldest segment that only the running broker still has open. */
   readonly deleted: number | null;
+  /** The recovery point of a replica whose whole directory is gone from a stopped broker. */
+  readonly removedTo?: number;
 }
 
 export interface BrokerListing {
@@ -47,5 +49,8 @@ export function parseListing(text: string): BrokerListing['replicas'] {
     if (kind === 'first') replicas.set(name, { ...known, dir, first: offset, isTrimmed: trimmed.has(`${name} ${base}`) });
     else replicas.set(name, { ...known, deleted: Math.min(known.deleted ?? offset, offset) });
   }
+  for (const [, dir = '', name = '', offset] of text.matchAll(/^removed (.*\/([\w.-]+-\d+)) (\d+)$/gm))
+    if (!replicas.has(name))
+      replicas.set(name, { dir, first: null, isTrimmed: false, logStart: null, deleted: null, removedTo: Number(offset) });
   return replicas;
 }

@@ -128,6 +128,18 @@ describe('first-segments.sh', () => {
     for (const file of files) closeSync(file);
     expect([...parseListing(output)]).toEqual([['t-0', { dir, first: 10, deleted: 20, isTrimmed: false, logStart: 10 }]]);
   });
+
+  it('names a replica directory that was removed from a stopped broker', () => {
+    const logs = join(base, 'stopped');
+    mkdirSync(join(logs, 'kept-0'), { recursive: true });
+    mkdirSync(join(logs, 'run'));
+    writeFileSync(join(logs, 'run', 'kafka.down'), 'repaired deleted\n');
+    writeFileSync(join(logs, 'recovery-point-offset-checkpoint'), '0\n4\nt 0 40\nkept 0 9\nempty 0 0\ndeleted 0 7\n');
+    const output = execFileSync('sh', ['-c', loadRemoteScript('first-segments'), 'sh', logs, logs], { encoding: 'utf8' });
+    const replicas = parseListing(output);
+    expect([...replicas.keys()]).toEqual(['t-0']);
+    expect(cutReplicas([listingOf(0, 0), { broker: 1, host: 'h1', replicas }])).toMatchObject([{ host: 'h1', from: 0, to: 40 }]);
+  });
 });
 
 describe('a comparison that cannot look', () => {
