@@ -5,6 +5,7 @@ import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Host, SshAccess } from '../../src/model/cluster.js';
+import { isDroppedEarly } from '../../src/hosts/openssh/errors.js';
 import { answering, answeringInOrder, openSshHost, sshHost } from '../support/bed/operator.js';
 import { newKey } from '../support/fakes/ssh-server.js';
 import { listenForTest, openSshFixture, serverForTest } from '../support/fixtures/openssh.js';
@@ -151,6 +152,12 @@ describe('failures', () => {
     const { server, session } = await openSshFixture({ cutFirst: 2 });
     await session(openSshHost(server.port));
     expect(server.connections()).toBe(3);
+  });
+
+  it('takes a reset for an early drop only before the server has identified itself', () => {
+    const reset = 'Connection reset by 127.0.0.1 port 22';
+    const logs = [[reset], ['debug1: Remote protocol version 2.0, remote software version x', reset]];
+    expect(logs.map((log) => isDroppedEarly({ log }))).toEqual([true, false]);
   });
 
   it('recognises a penalty with both clients', async () => {

@@ -24,8 +24,10 @@ const CERTIFICATE_REMEDY = 'Check that your SSH certificate has not expired and 
 type FailureContext = Pick<LoginOptions, 'env' | 'questions' | 'jump'>;
 
 /** Whether the server dropped the connection before its identification, as it does at MaxStartups or during a restart. */
-export const isDroppedEarly = ({ log }: LoginFailure): boolean =>
-  log.some((line) => /^(kex_exchange_identification|banner exchange|ssh): .*(Connection (closed|reset)|Broken pipe)/.test(line));
+export const isDroppedEarly = ({ log }: Pick<LoginFailure, 'log'>): boolean =>
+  log.some((line) => /^(kex_exchange_identification|banner exchange|ssh): .*(Connection (closed|reset)|Broken pipe)/.test(line)) ||
+  // If the reset comes before ssh has sent its own identification, it names no step.
+  (log.some((line) => /^Connection (closed|reset) by /.test(line)) && !log.some((line) => line.includes('Remote protocol version')));
 
 export function openSshLoginError(host: string, hop: OpenSshHop, failure: LoginFailure, context: FailureContext): AppError {
   const key = refusedHostKeyOf(failure.log);
