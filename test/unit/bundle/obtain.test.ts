@@ -94,6 +94,9 @@ describe('auto', () => {
     const dir = scratch();
     await extract({ file: bundle.archive, cwd: dir });
     fakeMaven(`cp '${join(dir, TOP, 'libs')}'/*.jar .`);
+    // The shared cache may hold the compressed archive of an earlier release.
+    const { bundle: fresh } = await obtain('auto', scratch());
+    expect(fresh.digest).toBe(bundle.digest);
     for (const [bad, why] of [
       [Buffer.from('damaged'), 'The archive was rejected'],
       [BYTES, 'its content does not match the expected digest'],
@@ -106,7 +109,7 @@ describe('auto', () => {
         expect.stringContaining(why),
         expect.stringContaining('Assembling kafka_2.10-0.8.2.1 from 12 Maven Central jars'),
       ]);
-      expect(made).toEqual({ ...bundle, archive: copy });
+      expect(made).toEqual({ ...fresh, archive: copy });
     }
   }, 900_000);
 
@@ -117,7 +120,7 @@ describe('auto', () => {
     fakeMaven(`cp '${join(dir, TOP, 'libs')}'/*.jar .`);
     const cache = scratch();
     const made = await Promise.all([obtain('auto', cache), obtain('auto', cache)]);
-    for (const one of made) expect(one.bundle.sha256).toBe(bundle.sha256);
+    for (const one of made) expect(one.bundle).toMatchObject({ digest: bundle.digest, sha256: made[0].bundle.sha256 });
     expect(readdirSync(cache)).toEqual([bundle.archive.slice(SHARED_CACHE.length + 1)]);
   }, 900_000);
 
