@@ -19,7 +19,7 @@ for dir; do
       break
     done
   done
-  [ -d "/proc/${pid:-none}" ] || while read -r topic partition offset; do
+  grep -qsF kafka.Kafka "/proc/${pid:-none}/cmdline" || while read -r topic partition offset; do
     [ "${offset:-0}" = 0 ] || [ -d "$dir/$topic-$partition" ] || grep -qsxF "repaired $topic" "$run.down" ||
       printf 'removed %s %s\n' "$dir/$topic-$partition" "$offset"
   done 2>/dev/null <"$dir/recovery-point-offset-checkpoint"

@@ -133,6 +133,8 @@ describe('first-segments.sh', () => {
     const logs = join(base, 'stopped');
     mkdirSync(join(logs, 'kept-0'), { recursive: true });
     mkdirSync(join(logs, 'run'));
+    // After a reboot, another process has the recorded pid.
+    writeFileSync(join(logs, 'run', 'kafka.child'), `${process.pid} 1 boot\n`);
     writeFileSync(join(logs, 'run', 'kafka.down'), 'repaired deleted\n');
     writeFileSync(join(logs, 'recovery-point-offset-checkpoint'), '0\n4\nt 0 40\nkept 0 9\nempty 0 0\ndeleted 0 7\n');
     const output = execFileSync('sh', ['-c', loadRemoteScript('first-segments'), 'sh', logs, logs], { encoding: 'utf8' });
