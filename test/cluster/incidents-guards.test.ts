@@ -76,6 +76,17 @@ describeGenerations(
       await expectAllRecords('clicks', 1);
     });
 
+    it.runIf(generation === KAFKA_4)('reports that gap once the broker runs again, and copies the replica again', async () => {
+      await fams.succeed('stop', ...brokerOn(1));
+      await shell(1, 'rm "$(ls kafka-logs/clicks-0/*.log | sed -n 2p)"');
+      await fams.run('start', '--allow', 'data-loss');
+      const [finding] = await problems('kafka.corruption');
+      expect([finding?.status, finding?.message]).toEqual(['crit', expect.stringContaining('has lost the files')]);
+      expect((await fams.fail(5, 'RISK_REFUSED', 'restart', 'kafka')).what).toContain('data-loss');
+      for (const { argv, host } of finding?.commands ?? []) await (host === null ? fams.succeed(...argv.slice(1)) : faults.run(1, argv));
+      await expectAllRecords('clicks', 1);
+    });
+
     it.runIf(generation === KAFKA_4)('starts the intact brokers first if segments were deleted while all were stopped', async () => {
       await fams.succeed('stop', '--yes');
       await deleteFirstSegment(3, 'orders');

@@ -7,16 +7,21 @@ import { groupBy } from '../../util/collections.js';
 
 const LIMITS = { deadlineMs: 120_000, maxOutput: 128 << 20, encoding: 'latin1' } as const;
 
-/** @throws AppError if the script fails */
+/**
+ * @param detail `sizes` opens no time index, so `newestMs` is then only the time of the file
+ * @throws AppError if the script fails
+ */
 export async function readBrokerFiles(
   { instance, layout }: PlacedInstance,
   live: Pick<LiveCluster, 'session' | 'signal'>,
+  detail: 'sizes' | 'times' = 'times',
 ): Promise<BrokerFiles> {
   const host = instance.host.name;
   const session = live.session(host);
   const dirs = await Promise.all(
     layout.dataDirs.map(async ({ path }) => {
-      const outcome = await session.run(loadRemoteScript('segments'), [layout.service.base, path], { ...LIMITS, signal: live.signal });
+      const args = [layout.service.base, path, detail];
+      const outcome = await session.run(loadRemoteScript('segments'), args, { ...LIMITS, signal: live.signal });
       return parseSegments(requireScriptSuccess(session, outcome, `list the segments in ${path}`).stdout, { host, logDir: path });
     }),
   );

@@ -1,9 +1,10 @@
-// Finds segments that are missing from the middle of a stopped broker's replica.
+// Finds segments that are missing from the middle of a replica.
 // Without compaction, all replicas store the same bytes for the same offsets. A gap stays unseen if their segments begin far apart.
+import { errorReasonOf } from '../../../errors/app-error.js';
 import { replicaName } from '../../../model/corruption.js';
-import type { IncompleteReplica } from '../../../model/incomplete-replicas.js';
+import type { IncompleteReplica, ReplicaComparison } from '../../../model/incomplete-replicas.js';
 import type { ClusterMetadata } from '../../../model/observed.js';
-import { activePartitions, isCompacted, registeredBrokerIds } from '../../../model/queries/topics.js';
+import { activePartitions, indexByName, isCompacted, registeredBrokerIds } from '../../../model/queries/topics.js';
 import type { ReplicaFiles, Segment } from '../../../model/segments.js';
 
 /** Each closed segment, with the offset at which the next one begins. */
@@ -24,11 +25,38 @@ function firstGap(own: ReplicaFiles, peer: ReplicaFiles): { readonly from: numbe
   return undefined;
 }
 
-/** @param files by broker id */
-export function replicasWithGaps(
-  files: ReadonlyMap<number, readonly ReplicaFiles[]>,
-  metadata: ClusterMetadata,
-): readonly IncompleteReplica[] {
+export interface SegmentListings {
+  /** By broker id. */
+  readonly files: ReadonlyMap<number, readonly ReplicaFiles[]>;
+  readonly unread: ReplicaComparison['unread'];
+}
+
+export interface GapSources {
+  readonly list: () => Promise<SegmentListings>;
+  /** The brokers' default of `cleanup.policy`. */
+  readonly defaultPolicy: () => Promise<string>;
+}
+
+/** A listing that overlaps with Kafka's own deletions can show a gap, so only one that a second listing has too is reported. */
+export async function findGaps({ list, defaultPolicy }: GapSources, metadata: ClusterMetadata): Promise<ReplicaComparison> {
+  const first = await list();
+  const suspects = replicasWithGaps(first.files, metadata);
+  if (suspects.length === 0) return { incomplete: [], unread: first.unread };
+  try {
+    const [second, policy] = await Promise.all([list(), defaultPolicy()]);
+    const topics = indexByName(metadata.topics);
+    const keyOf = ({ broker, dir, from }: IncompleteReplica): string => `${broker} ${from} ${dir}`;
+    const seen = new Set(suspects.map(keyOf));
+    const incomplete = replicasWithGaps(second.files, metadata).filter(
+      (gap) => seen.has(keyOf(gap)) && !isCompacted({ 'cleanup.policy': policy, ...topics.get(gap.topic)?.config }),
+    );
+    return { incomplete, unread: second.unread };
+  } catch (error) {
+    return { incomplete: [], unread: new Map([...first.unread, ...suspects.map(({ host }) => [host, errorReasonOf(error)] as const)]) };
+  }
+}
+
+function replicasWithGaps(files: SegmentListings['files'], metadata: ClusterMetadata): readonly IncompleteReplica[] {
   const running = registeredBrokerIds(metadata);
   const compacted = new Set(metadata.topics.flatMap(({ name, config }) => (isCompacted(config) ? name : [])));
   const byName = new Map([...files].map(([broker, replicas]) => [broker, new Map(replicas.map((one) => [replicaName(one), one]))]));
@@ -40,7 +68,7 @@ export function replicasWithGaps(
     });
     if (leader < 0 || compacted.has(topic) || copies.some(({ wasCompacted }) => wasCompacted)) return [];
     return copies.flatMap((own) => {
-      const peers = running.has(own.broker) ? [] : copies.filter(({ broker }) => running.has(broker) && isr.includes(broker));
+      const peers = copies.filter(({ broker }) => broker !== own.broker && running.has(broker) && isr.includes(broker));
       const gaps = peers.flatMap((peer) => {
         const gap = firstGap(own, peer);
         return gap === undefined ? [] : [{ ...gap, source: peer.broker }];

@@ -12,7 +12,7 @@ import {
   unexplainedLateStarts,
   withoutReadablePeer,
 } from '../../../../src/kafka/live/replica-comparison/compare.js';
-import { replicasWithGaps } from '../../../../src/kafka/live/replica-comparison/gaps.js';
+import { findGaps, type GapSources } from '../../../../src/kafka/live/replica-comparison/gaps.js';
 import { parseListing, type BrokerListing } from '../../../../src/kafka/live/replica-comparison/listing.js';
 import { retentionJudgeOf } from '../../../../src/kafka/live/replica-comparison/retention.js';
 import { actionHead, type Action } from '../../../../src/model/plan/action.js';
@@ -181,28 +181,46 @@ it('tells a deletion from retention without a running broker', () => {
   expect([cutOf('start t-0 5'), cutOf(`start t-0 2\n${trimmed}`), cutOf('start t-0 2', 5)]).toEqual([[], [], []]);
 });
 
-describe('a gap in a stopped replica', () => {
-  const metadata = { ...metadataWith({}), brokers: metadataWith({}).brokers.slice(0, 2) };
+describe.each(['stopped', 'running'])('a gap in the replica of a %s broker', (state) => {
+  const metadata = { ...metadataWith({}), brokers: metadataWith({}).brokers.slice(0, state === 'stopped' ? 2 : 3) };
+  const BASES = [0, 100, 200, 300, 400];
   const filesOf = (bases: readonly number[], missing = -1) => {
     const segments = bases.map((base, i) => ({ base: String(base), bytes: (bases[i + 1] ?? END) - base, newestMs: 0 }));
     return [{ topic: 't', partition: 0, host: 'h', logDir: '/d', wasCompacted: false, segments: segments.filter((_, i) => i !== missing) }];
   };
+  const listed = (peer: readonly number[], own: readonly number[], missing?: number) =>
+    Promise.resolve({
+      files: new Map([
+        [0, filesOf(peer)],
+        [2, filesOf(own, missing)],
+      ]),
+      unread: new Map<string, string>(),
+    });
+  const gapsOf = (list: GapSources['list'], defaultPolicy = () => Promise.resolve('delete')) => findGaps({ list, defaultPolicy }, metadata);
 
-  it.each(Array.from({ length: 40 }, (_, i) => i))('is found, and never invented (seed %i)', (seed) => {
+  it.each(Array.from({ length: 40 }, (_, i) => i))('is found, and never invented (seed %i)', async (seed) => {
     const random = new Random(seed);
     const bases = (): readonly number[] =>
       [...new Set(Array.from({ length: 12 }, () => random.between(0, END - 1)))].toSorted((a, b) => a - b);
-    const gapsOf = (peer: readonly number[], own: readonly number[], missing?: number) =>
-      replicasWithGaps(
-        new Map([
-          [0, filesOf(peer)],
-          [2, filesOf(own, missing)],
-        ]),
-        metadata,
-      );
     const own = bases();
+    const peer = bases();
     const missing = random.between(1, own.length - 2);
-    expect(gapsOf(bases(), own)).toEqual([]);
-    expect(gapsOf(own, own, missing)).toMatchObject([{ broker: 2, dir: '/d/t-0', from: own[missing], to: own[missing + 1], sources: [0] }]);
+    expect((await gapsOf(() => listed(peer, own))).incomplete).toEqual([]);
+    expect((await gapsOf(() => listed(own, own, missing))).incomplete).toMatchObject([
+      { broker: 2, dir: '/d/t-0', from: own[missing], to: own[missing + 1], sources: [0] },
+    ]);
+  });
+
+  it('is not invented from listings that overlap with the retention', async () => {
+    let expired = 0;
+    const whileExpiring = () => listed(BASES, BASES.slice(2 * expired++), 1);
+    expect(await gapsOf(whileExpiring)).toEqual({ incomplete: [], unread: new Map() });
+    expect(expired).toBe(2);
+  });
+
+  it('is expected in a topic that inherits compaction, and unknown if the default cannot be read', async () => {
+    const list = () => listed(BASES, BASES, 2);
+    expect((await gapsOf(list, () => Promise.resolve('compact,delete'))).incomplete).toEqual([]);
+    expect((await gapsOf(list, () => Promise.reject(new Error('timed out')))).unread).toEqual(new Map([['h', 'timed out']]));
   });
 });
