@@ -1,4 +1,3 @@
-import { request } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { connect, type ConnectionOptions } from 'node:tls';
 import { connectWithDeadline, requestFailedError, type ConnectionFactory, type RequestOptions } from './dial.js';
@@ -56,6 +55,8 @@ function exchange(
   { method, path, authority, body }: HttpRequest,
   progress: (detail: string) => void,
 ): Promise<HttpResponse> {
+  // An import would also load Node's WebSocket client, in every command.
+  const { request } = process.getBuiltinModule('node:http');
   return new Promise((resolve, reject) => {
     const headers = { host: authority, connection: 'close', ...(method !== 'GET' && { 'content-type': 'application/json' }) };
     const outgoing = request({ method, path, headers, createConnection: () => stream }, (response) => {
