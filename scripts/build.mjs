@@ -28,6 +28,17 @@ const commands = readdirSync(`${root}src/commands`, { recursive: true })
   .map((name) => `commands/${name.slice(0, -'.ts'.length)}`);
 const entries = ['main', 'cli/help', 'cli/command-not-found', 'kafka/live/conversion-worker', ...commands, ...SCRIPT_ENTRIES];
 
+/**
+ * Each group is one chunk with all that its modules import. Node takes longer to resolve a hundred small chunks than to load code that a
+ * command does not need. The groups before `core` keep it out of the help, the conversion thread and `render`.
+ */
+const groups = [
+  { name: 'cli', test: /src\/cli\/(?:base-command|help|command-not-found)\.ts$/, priority: 3 },
+  { name: 'conversion', test: /src\/kafka\/live\/message-batches\.ts$/, priority: 2 },
+  { name: 'render', test: /src\/flows\/render\.ts$/, priority: 1 },
+  { name: 'core', test: /src\/(?:flows\/provision|views\/quiet-findings)\.ts$/ },
+];
+
 await build({
   cwd: root,
   input: Object.fromEntries(entries.map((name) => [name, `${root}src/${name}.ts`])),
@@ -38,6 +49,7 @@ await build({
     dir: `${root}dist`,
     cleanDir: true,
     format: 'esm',
+    codeSplitting: { groups },
     chunkFileNames: 'chunks/[name]-[hash].js',
     // Lets --debug stack traces point to files and lines in src/.
     sourcemap: true,

@@ -8,6 +8,7 @@ import { applicationsOf, sharedStorageOf, usesSpark, type Program } from '../../
 import { pythonHostsOf } from './host-python.js';
 import { lockFileOf } from './lock-files.js';
 import type { PackagesRequest } from './packages.js';
+import { readWheelLock } from './wheel-lock.js';
 import type { WheelsRequest } from './wheels.js';
 
 type Release = SoftwareSource['release'];
@@ -57,7 +58,7 @@ const wheelsSource = (request: WheelsRequest): SoftwareSource => ({
   isUserDefined: true,
   obtain: async (options) => (await import('./wheels.js')).obtainWheels(request, options),
   pinnedIdentity: async () => (await import('./wheels.js')).wheelsIdentityOf(request),
-  libraries: async () => (await (await import('./wheel-lock.js')).readWheelLock(request.lockFile))?.wheels,
+  libraries: async () => (await readWheelLock(request.lockFile))?.wheels,
 });
 
 function packagesSource(request: PackagesRequest): SoftwareSource {
