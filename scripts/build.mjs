@@ -33,6 +33,7 @@ const entries = ['main', 'cli/help', 'cli/command-not-found', 'kafka/live/conver
  * command does not need. The groups before `core` keep it out of the help, the conversion thread and `render`.
  */
 const groups = [
+  { name: 'base', test: /src\/(?:errors\/app-error|util\/(?:collections|signals))\.ts$/, priority: 4 },
   { name: 'cli', test: /src\/cli\/(?:base-command|help|command-not-found)\.ts$/, priority: 3 },
   { name: 'conversion', test: /src\/kafka\/live\/message-batches\.ts$/, priority: 2 },
   { name: 'render', test: /src\/flows\/render\.ts$/, priority: 1 },
