@@ -148,7 +148,8 @@ describeCluster('Kafka 4 failures', { hosts: 4, generation: KAFKA_4, inventory, 
     await fams.run('start', 'kafka');
     const verified = await fams.run('verify', '--fast');
     const lost = verified.result.checks.find(({ id, target }) => id === 'kafka.leader' && target === 'last/0');
-    expect(lost?.message).toContain(`(caused by host.ssh: ${bed.address(4)} cannot be reached)`);
+    expect(lost?.message).toContain(`Kafka waits for broker 2 on ${bed.address(4)}`);
+    expect(lost?.fix).toContain('start --elect-leaders');
     await bed.reinstall(4);
     const refused = await fams.fail(5, 'RISK_REFUSED', 'replace', bed.address(4));
     expect(refused.what).toContain('last/0 from offset 100');

@@ -12,6 +12,7 @@ import {
   check,
 } from '../../model/checks/check.js';
 import type { Remedy } from '../../model/check.js';
+import type { HostName } from '../../model/cluster.js';
 import { pluralize } from '../../util/text.js';
 import { brokerHosts, formatBrokerIds } from '../../model/queries/instances.js';
 import { replicasWithAllRecords } from '../../model/queries/partition-losses.js';
@@ -50,22 +51,24 @@ export const kafkaLeader = check({
       const candidates = eligible.length > 0 ? eligible : replicas;
       const awaited = candidates.filter((id) => !registered.has(id));
       const running = replicas.filter((id) => registered.has(id));
+      const hosts = brokerHosts(awaited, placed);
       const message =
-        leader < 0 ? `has no leader${reasonOf(eligible, awaited, running)}` : `its leader, broker ${leader}, is not registered`;
+        leader < 0 ? `has no leader${reasonOf(eligible, awaited, running, hosts)}` : `its leader, broker ${leader}, is not registered`;
       const fix = partition.offline === undefined ? remedyOf(eligible, awaited, running) : OFFLINE_LOG_DIR_HINT;
       const finding = { ...crit(partitionName(partition), leader, message, fix), outlastsHostLoss: running.length > 0 };
-      return attributeToHostOutage(brokerHosts(awaited, placed), finding);
+      return attributeToHostOutage(hosts, finding);
     });
   },
 });
 
 /** Explains why a running replica does not lead. */
-function reasonOf(eligible: readonly number[], awaited: readonly number[], running: readonly number[]): string {
+function reasonOf(eligible: readonly number[], awaited: readonly number[], running: readonly number[], hosts: readonly HostName[]): string {
   if (running.length === 0) return '';
   if (eligible.length === 0) return ': Kafka no longer knows which replica has every record, and elects none by itself';
+  const place = hosts.length === 0 ? '' : ` on ${hosts.join(', ')}`;
   return awaited.length === 0
     ? ''
-    : `: Kafka waits for ${formatBrokerIds(awaited)}, because it cannot tell that a running replica has every record`;
+    : `: Kafka waits for ${formatBrokerIds(awaited)}${place}, because it cannot tell that a running replica has every record`;
 }
 
 function remedyOf(eligible: readonly number[], awaited: readonly number[], running: readonly number[]): Remedy {
