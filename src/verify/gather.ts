@@ -23,7 +23,9 @@ export async function gatherCheckEvidence(
     if (source.notBeforeMs > 0) await sleep(source.notBeforeMs - (performance.now() - reads.since));
     return readSource(source, reads);
   };
-  const needed = [...new Set([sshLoginTimeSource, facts, ...checks.flatMap(({ needs }) => needs)])];
+  const needed = [...new Set([sshLoginTimeSource, facts, ...checks.flatMap(({ needs }) => needs)])].filter(
+    (source) => !(singlePass && source.kind === 'host' && source.isExtraRead === true),
+  );
   const concurrent = await Promise.all(needed.filter(({ round }) => round === 0).map(readWhenDue));
   const readings = [...concurrent, ...(await rereadContradicted(needed, concurrent, reads))];
   for (const source of needed.filter(({ round }) => round > 0).toSorted((a, b) => a.round - b.round))
