@@ -51,8 +51,8 @@ export interface HostEvidenceSource<T> extends AnySource {
   readonly kind: 'host';
   /** Read only from hosts with this role; null: from all hosts. */
   readonly of: ComponentName | null;
-  /** Left out with `singlePass`, so that a run without changes has one script for each host. */
-  readonly isExtraRead?: boolean;
+  /** Replaces the read with `singlePass`, so that a run without changes has one script for each host. */
+  readonly inSinglePass?: T;
   fix(host: HostName): RemedyOrText;
   /** Throws on failure. */
   readonly read: (host: HostName, context: EvidenceReadContext) => Promise<T>;

@@ -20,12 +20,15 @@ export async function gatherCheckEvidence(
   const readWhenDue = async (source: EvidenceSource): Promise<EvidenceEntry> => {
     if (singlePass && source.kind === 'cluster' && source.repeats !== undefined)
       return clusterEvidenceEntry(source, await reads.read(source.repeats));
+    if (singlePass && source.kind === 'host' && source.inSinglePass !== undefined) {
+      const { inSinglePass: value } = source;
+      const hosts = [...(await reads.all(facts))].map(([host, read]) => [host, read.ok ? { ...read, value } : read] as const);
+      return perHostEvidenceEntry(source, new Map(hosts));
+    }
     if (source.notBeforeMs > 0) await sleep(source.notBeforeMs - (performance.now() - reads.since));
     return readSource(source, reads);
   };
-  const needed = [...new Set([sshLoginTimeSource, facts, ...checks.flatMap(({ needs }) => needs)])].filter(
-    (source) => !(singlePass && source.kind === 'host' && source.isExtraRead === true),
-  );
+  const needed = [...new Set([sshLoginTimeSource, facts, ...checks.flatMap(({ needs }) => needs)])];
   const concurrent = await Promise.all(needed.filter(({ round }) => round === 0).map(readWhenDue));
   const readings = [...concurrent, ...(await rereadContradicted(needed, concurrent, reads))];
   for (const source of needed.filter(({ round }) => round > 0).toSorted((a, b) => a.round - b.round))

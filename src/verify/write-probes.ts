@@ -8,7 +8,7 @@ export const writeProbeSource = defineHostDataSource<ReadonlyMap<string, string>
   id: 'writeProbes',
   what: 'the result of a test write',
   fix: brokenShellRemedy,
-  isExtraRead: true,
+  inSinglePass: new Map(),
   deadlineMs: facts.deadlineMs + WRITE_PROBE_MS + 2000,
   read: async (host, context) => {
     const { resolved, live } = context;

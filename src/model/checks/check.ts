@@ -133,7 +133,7 @@ type Optional<S> = Partial<Pick<HostEvidenceSource<unknown>, 'round' | 'notBefor
 /** Defines a data source for checks that is read from every host, or from every host with a given role. */
 export const defineHostDataSource = <T>(
   source: Optional<Pick<HostEvidenceSource<T>, 'id' | 'what' | 'fix' | 'deadlineMs' | 'read'>> &
-    Partial<Pick<HostEvidenceSource<T>, 'of' | 'isExtraRead' | 'shouldReread'>>,
+    Partial<Pick<HostEvidenceSource<T>, 'of' | 'inSinglePass' | 'shouldReread'>>,
 ): HostEvidenceSource<T> => ({ kind: 'host', of: null, round: 0, notBeforeMs: 0, maxAgeMs: 0, shouldReread: () => false, ...source });
 
 export const defineClusterDataSource = <T>(

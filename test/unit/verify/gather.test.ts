@@ -5,7 +5,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { kafkaConsole } from '../../../src/kafka/checks/console.js';
 import { kafkaRegistered } from '../../../src/kafka/checks/registered.js';
 import { zookeeperRuok } from '../../../src/kafka/zk/zookeeper/checks/ruok.js';
-import { defineClusterDataSource } from '../../../src/model/checks/check.js';
+import { defineClusterDataSource, defineHostDataSource } from '../../../src/model/checks/check.js';
 import { openTcp } from '../../../src/hosts/tcp.js';
 import type { Check } from '../../../src/model/check.js';
 import type { LiveCluster } from '../../../src/model/live.js';
@@ -108,6 +108,17 @@ describe('gatherEvidence', () => {
       singlePass,
     );
     expect([evidence.cluster(first), evidence.cluster(second)]).toEqual(values.map((value) => ({ ok: true, value })));
+  });
+
+  it.each([
+    [false, 'read'],
+    [true, 'assumed'],
+  ])('makes an optional read of each host unless in single-pass mode: %s', async (singlePass, value) => {
+    const read = () => Promise.resolve('read');
+    const source = defineHostDataSource({ id: 'extra', what: 'a word', fix: () => '', deadlineMs: 10_000, inSinglePass: 'assumed', read });
+    const reads = readsOf(healthy(resolved), resolved, await network());
+    const { evidence } = await gatherCheckEvidence([{ needs: [source] }], reads, singlePass);
+    expect([...evidence.hosts(source)]).toEqual(['n1', 'n2', 'n3'].map((host) => [host, { ok: true, value }]));
   });
 
   it('skips unreachable hosts', async () => {
