@@ -46,9 +46,9 @@ const componentsOf = ({ actions }: Stage): readonly ComponentName[] => [...new S
 const canMerge = (stage: Stage, earlier: Stage, specs: readonly ComponentSpec[]): boolean =>
   onlyStarts(stage) && onlyStarts(earlier) && !isNeeded(earlier, stage, specs) && !isNeeded(stage, earlier, specs);
 
-/** Whether a component of the first stage must be ready before a component of the other stage starts. */
+/** Whether the first stage must finish before the other one starts. A plan starts one component in two stages only to set their order. */
 function isNeeded(first: Stage, other: Stage, specs: readonly ComponentSpec[]): boolean {
-  const needed = componentsOf(other).flatMap((component) => startDependencies(component, specs));
+  const needed = componentsOf(other).flatMap((component) => [component, ...startDependencies(component, specs)]);
   return componentsOf(first).some((component) => needed.includes(component));
 }
 

@@ -5,8 +5,9 @@ import { specs } from '../../support/fixtures/specs.js';
 import { filterComponents, componentTierFilter } from '../../../src/plan/component-filter.js';
 import { applyHostLimit } from '../../../src/run/scope.js';
 import { mergeStartStages } from '../../../src/plan/order.js';
+import { placedInstancesOf } from '../../../src/model/queries/instances.js';
 import { planLaunch } from '../../../src/plan/plan.js';
-import { planStart } from '../../../src/plan/services.js';
+import { planStart, startStage } from '../../../src/plan/services.js';
 import { clusterFor, fresh, provisioned, runningService } from '../../support/fixtures/facts.js';
 
 const resolved = clusterFor({
@@ -59,6 +60,18 @@ describe('independent components', () => {
     expect(mergeStartStages(planLaunch(streaming, facts).stages, specs).map(({ id }) => id)).toEqual([
       'roll:spark-master',
       'start:spark-worker+producer',
+    ]);
+  });
+});
+
+describe('two start stages of one component', () => {
+  it('stay apart, so that the first ZooKeeper quorum forms without the server that starts late', () => {
+    const members = placedInstancesOf(resolved, 'zookeeper');
+    const first = members.slice(0, 2);
+    const stages = [startStage('zookeeper', first, first), startStage('zookeeper', members.slice(2), members)];
+    expect(describeStages(mergeStartStages(stages, specs))).toEqual([
+      'Start zookeeper; then ready: zookeeper ab',
+      'Start zookeeper; then ready: zookeeper abc',
     ]);
   });
 });
