@@ -1,5 +1,5 @@
 # segments-delete.sh LOG_DIR CLUSTER COMPONENT ID BASE [REPLICA KEEP]...: deletes files of a stopped broker. Needs no free space.
-# KEEP names the oldest segment that stays, which must exist, so the newest one is never deleted. `nothing` deletes the whole replica.
+# KEEP is the oldest offset that stays. The newest segment always stays, unless KEEP is `nothing`, which deletes the whole replica.
 enter_own_dir "$@"
 dir=$1
 base=$5
@@ -24,17 +24,24 @@ note_repair() {
 }
 
 # Oldest first, so that a kill leaves no gap. Kafka removes the indexes of a missing segment by itself.
+# A broker in a crash loop truncates and refills its log until it is stopped, so no segment may begin at KEEP any more.
 delete_before() {
-  [ -f "$1/$2.log" ] || fail "$dir/$1 has changed since the plan was made: it has no segment $2"
-  for log in "$1"/*.log; do
-    segment=${log%.log}
-    [ "$segment" != "$1/$2" ] || break
-    output=$(rm -f -- "$log" "$segment.index" "$segment.timeindex" "$segment.txnindex" "$segment.snapshot" 2>&1) || fail "$output"
-    note_repair "$1"
-    result=changed
+  kept=
+  for log in "$1"/[0-9]*.log; do
+    [ -f "$log" ] || fail "$dir/$1 has changed since the plan was made: it has no segments"
+    offset=${log##*/}
+    offset=${offset%.log}
+    [ "$offset" -le "$2" ] || break
+    if [ -n "$kept" ]; then
+      segment=$1/$kept
+      output=$(rm -f -- "$segment.log" "$segment.index" "$segment.timeindex" "$segment.txnindex" "$segment.snapshot" 2>&1) || fail "$output"
+      note_repair "$1"
+      result=changed
+    fi
+    kept=$offset
   done
   # For first-segments.sh: this replica may begin later than its peers.
-  { echo "$1 $2" >>"$run.trimmed"; } 2>/dev/null
+  [ -z "$kept" ] || { echo "$1 $kept" >>"$run.trimmed"; } 2>/dev/null
 }
 
 result=ok

@@ -82,12 +82,26 @@ describe.each(SHELLS)('in %s', (shell) => {
     expect([await trim(null), await trim(null)]).toEqual(['changed', 'ok']);
   });
 
+  it.each([
+    ['has truncated its log', 30, [20]],
+    ['has rolled its segments elsewhere', 18, [10, 20]],
+    ['has deleted more by itself', 5, [10, 20]],
+  ])('keeps the newest segment and all offsets that the plan keeps, if the broker %s since', async (_title, keepFrom, kept) => {
+    if (keepFrom < 10) for (const suffix of ['log', 'index']) rmSync(join(path, `a-b-0/${baseOf(0)}.${suffix}`));
+    expect(await trim(baseOf(keepFrom))).toBe(keepFrom < 10 ? 'ok' : 'changed');
+    expect(readdirSync(join(path, 'a-b-0'))).toEqual(kept.flatMap((offset) => [`${baseOf(offset)}.index`, `${baseOf(offset)}.log`]));
+  });
+
+  it('fails if the replica is gone', async () => {
+    rmSync(join(path, 'a-b-0'), { recursive: true });
+    expect(await trim(baseOf(20))).toMatch(/has changed since/);
+  });
+
   it.each<[string, () => unknown, RegExp]>([
     ['the disk is not mounted', () => rmSync(join(path, 'fams-ops.json')), /is the right disk mounted/],
     ['the files are of another broker', () => write('fams-ops.json', JSON.stringify({ ...record, id: 11 })), /lacks the identity/],
     ['the files are of another cluster', () => write('fams-ops.json', JSON.stringify({ ...record, cluster: 'b' })), /lacks the identity/],
     ['that cluster has the same name', () => write('meta.properties', 'cluster.id=other\n'), /belongs to the Kafka cluster other/],
-    ['the segment to keep is gone', () => rmSync(join(path, `a-b-0/${baseOf(20)}.log`)), /has changed since/],
     [
       'the broker runs',
       () => output('. "$1/bin/process.sh"; process "$2"; echo "$pid $start $boot" >"$1/run/kafka.child"', host.base, String(process.pid)),
