@@ -55,9 +55,10 @@ const awaitFailure = ({ fams }: TestCluster, brokers: number): Promise<unknown> 
 describeGenerations('all disks full', OPTIONS, (cluster) => {
   const { bed, fams, kcat } = cluster;
   keepsOrders(cluster);
-  const fillAll = async (): Promise<void> => {
+  // All disks get the same room before the first write: what a broker misses must fit into the small reserve of these disks.
+  const whileAllAreFull = async (work: () => Promise<void>): Promise<void> => {
     await Promise.all(HOSTS.map((host) => bed.fill(host, 50_000)));
-    await awaitFailure(cluster, 2);
+    await duringFlood(cluster, () => awaitFailure(cluster, 2).then(work));
   };
   const reserves = (): Promise<readonly string[]> =>
     Promise.all(HOSTS.map(async (host) => (await bed.user(host, ['sh', '-c', `stat -c %s ~/*/${RESERVE_FILE}`])).stdout));
@@ -65,8 +66,7 @@ describeGenerations('all disks full', OPTIONS, (cluster) => {
   it('applies a lower retention to a topic without a closed segment, and restores the reserve', async () => {
     const before = await reserves();
     expect(Number(before[0])).toBeGreaterThan(0);
-    await duringFlood(cluster, async () => {
-      await fillAll();
+    await whileAllAreFull(async () => {
       // The last broker may survive and answer, because it accepts no write below min.insync.replicas.
       expect((await fams.run('topics', '--sort', 'size')).result.topics[0]?.name).toBe('clicks');
       const [cause] = (await fams.run('verify', '--fast')).result.checks;
@@ -89,8 +89,7 @@ describeGenerations('all disks full', OPTIONS, (cluster) => {
   it('deletes the topic without a reserve, and resumes after a kill', async () => {
     await fams.writeInventory({ topics: [ORDERS], kafka: { diskReserve: 'off' } });
     await Promise.all(HOSTS.map((host) => bed.user(host, ['sh', '-c', `rm ~/*/${RESERVE_FILE}`])));
-    await duringFlood(cluster, async () => {
-      await fillAll();
+    await whileAllAreFull(async () => {
       await fams.killAt(/Delete the topic first/, 'topics', 'delete', 'clicks', '--confirm', 'clicks');
       await fams.succeed('topics', 'delete', 'clicks', '--confirm', 'clicks');
     });

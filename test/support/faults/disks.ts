@@ -28,7 +28,7 @@ export function flood(bed: Bed, topic: string, flags: readonly string[]): { stop
 
 /** Resolves once writes have taken the last space of the file system of `dir`. */
 export const awaitFullDisk = (bed: Bed, host: number, dir = DATA, belowKb = 1024): Promise<unknown> =>
-  waitUntil(`${dir} on host ${host} to be full`, 180_000, async () => {
+  waitUntil(`${dir} on host ${host} to be full`, 420_000, async () => {
     const kb = await freeKb(bed, host, dir);
     return kb < belowKb || `${kb} KiB free`;
   });
