@@ -117,7 +117,7 @@ describeCluster('moved data directories', { hosts: 3, inventory, deploy: 'nothin
     await bed.user(3, ['mv', SECOND, `${SECOND}.away`]);
     const run = await fams.run('provision');
     expect(refusalOf(run)[1]).toBe('DATA_REFUSED');
-    const remedy = /empty directory, run on 192\.168\.1\.3: (.*)$/.exec(run.error.todo.join('\n'))?.[1];
+    const remedy = /To allow that, run on 192\.168\.1\.3: (.*)$/.exec(run.error.todo.join('\n'))?.[1];
     expect((await bed.user(3, ['sh', '-c', remedy ?? 'false'])).code).toBe(0);
     await fams.succeed('provision');
     expect((await client.metadata()).brokers.map(({ id }) => id).toSorted()).toEqual([0, 1, 2]);
