@@ -206,9 +206,11 @@ describe.skipIf(process.platform !== 'linux')('users with access: closed', () =>
     expect(await tool('consumer-groups', '--group shop --topic orders --reset-offsets --to-earliest --execute')).toMatch(/authoriz/i);
     expect(await offsets()).toBe('1');
     sandbox.write('users.yaml', inventory(sandbox.dir, BOTH));
-    // That is an earlier inventory, as in an old checkout, which would remove a colleague's user.
-    expect((await fams('provision', '--remove-user', 'lag')).said).toContain('QUESTION_UNANSWERED');
-    expect((await fams('provision', '--remove-user', 'lag', '--yes')).result).toMatchObject({ changes: 1 });
+    // The same earlier inventory would remove a colleague's user if it came from another checkout.
+    sandbox.write('stale.yaml', inventory(sandbox.dir, BOTH));
+    const stale = await sandbox.start(['provision', '--remove-user', 'lag', '-i', 'stale.yaml', '--json'], env).ended;
+    expect(stale.stdout).toContain('QUESTION_UNANSWERED');
+    expect((await fams('provision', '--remove-user', 'lag')).result).toMatchObject({ changes: 1 });
   });
 
   it('have their client config files ignored by git', { tags: ['git'] }, async () => {
