@@ -14,6 +14,12 @@ import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 const HOSTS = [1, 2, 3];
 const SCRIPT = fileURLToPath(new URL('../../bench/by-hand.sh', import.meta.url));
 const TOPIC = 'by-hand';
+/** The page says what a Kafka 0.8 source needs instead. */
+const FOR_KAFKA_0_8: Readonly<Record<string, string>> = {
+  'old1:9093': '192.168.1.1:9092',
+  '--command-config': '--zookeeper',
+  'client.properties': '192.168.1.1:2181',
+};
 
 describeCluster('migration of a cluster built by hand', { hosts: HOSTS.length, generation: KAFKA_4, deploy: 'nothing' }, ({ bed }) => {
   const [next, source] = [new Fams(bed, 'next'), new Kcat(bed, HOSTS)];
@@ -30,7 +36,8 @@ describeCluster('migration of a cluster built by hand', { hosts: HOSTS.length, g
 
   it('copies the records in two rounds, and a group continues where it was', async () => {
     const dir = join(bed.home, 'move');
-    const [, , ...flags] = fromManual('migrate.md', 'backup ./move --bootstrap-server 192.168.1.1:9092 --zookeeper 192.168.1.1:2181');
+    const [, , ...words] = fromManual('migrate.md', 'backup ./move --bootstrap-server old1:9093 --command-config client.properties');
+    const flags = words.map((word) => FOR_KAFKA_0_8[word] ?? word);
     const round = async (name: string, ...restoreFlags: readonly string[]): Promise<void> => {
       await source.produceKeyed(
         TOPIC,
