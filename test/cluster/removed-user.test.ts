@@ -80,6 +80,8 @@ describeCluster('a removed user', options, ({ bed, fams }) => {
     expect(await writers()).toEqual([]);
     const lost = async () => (await fams.run('verify', '--only', 'kafka.users')).result.checks.filter(({ status }) => status === 'crit');
     expect((await lost()).map(({ target }) => target).toSorted()).toEqual(['user report', 'user shop']);
+    // A running broker would be restarted for the configs of this release, which alone brings all passwords back.
+    await release.succeed('stop', '--allow', 'downtime');
     expect((await fams.run('provision')).result.warnings).toBeUndefined();
     expect(await writers()).toEqual(['shop']);
     expect((await lost()).map(({ commands }) => commands[0]?.argv.slice(1))).toEqual([RESTART]);
