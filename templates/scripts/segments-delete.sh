@@ -24,7 +24,7 @@ note_repair() {
 }
 
 # Oldest first, so that a kill leaves no gap. Kafka removes the indexes of a missing segment by itself.
-# A broker in a crash loop truncates and refills its log until it is stopped, so no segment may begin at KEEP any more.
+# A broker in a crash loop truncates and refills its log until it is stopped, so KEEP can be inside a segment or past the end.
 delete_before() {
   kept=
   for log in "$1"/[0-9]*.log; do
