@@ -65,6 +65,13 @@ describeCluster('a standby on a slow link', { hosts: 2, generation: KAFKA_4, dep
     await waitForStatus('"id":0,"state":"RUNNING"');
   }
 
+  /** At least the number of records. Reading them over the slow link would take as long as the mirror needs to catch up. */
+  async function sumOfEndOffsets(site: Site): Promise<number> {
+    const lines = await site.kcat(['-Q', ...[0, 1, 2].flatMap((partition) => ['-t', `orders:${partition}:-1`])]);
+    expect(lines).toHaveLength(3);
+    return sumOf(lines, (line) => Number(line.split(' ').at(-1)));
+  }
+
   async function expectEqualLogs(records: number): Promise<void> {
     await bed.fast(east.host);
     const [ofEast, ofWest] = await Promise.all([east.dump('orders'), west.dump('orders')]);
@@ -112,9 +119,11 @@ describeCluster('a standby on a slow link', { hosts: 2, generation: KAFKA_4, dep
     await whileStopped(to, async () => {
       await produce(from, 'orders', backlog);
       await from.consume('billing', 'orders', backlog - 3000);
-      await limitTo(mbit);
+      // At 50 Mbit/s, the mirror could catch up before the backlog is asserted.
+      await limitTo(5);
     });
-    expect((await to.dump('orders')).length).toBeLessThan(total);
+    expect(await sumOfEndOffsets(to)).toBeLessThan(total);
+    if (mbit > 5) await limitTo(mbit);
     await to.fams.succeed('failover', '--yes', '--allow', 'downtime');
     await expectEqualLogs(total);
     expect(await to.consume('billing', 'orders', 0)).toHaveLength(3000);
