@@ -50,7 +50,7 @@ export function standingOf(own: InventoryVersion, applied: readonly AppliedInven
   if (hasApplied(checkout, latest.origin)) return { kind: 'new' };
   const superseded = new Set(applied.slice(0, -1).map(({ digest }) => digest));
   const { git } = checkout;
-  if (git !== null && (containsLatest(git, latest, superseded) || hasMergedLatest(git, latest))) return { kind: 'new' };
+  if (git !== null && (containsLatest(git, latest, superseded) || hasMergedLatest(git, latest, superseded))) return { kind: 'new' };
   // Every commit is invalid if git stores the file encrypted.
   const hasHistory = git !== null && !git.isShallow && git.commits.some((commit) => commit.version(latest.tier) !== null);
   if (hasHistory) return { kind: 'stale', by: latest, byHistory: true, base: (baseOf(own, git, latest, superseded) ?? own).cluster };
@@ -77,33 +77,55 @@ function containsLatest({ commits }: GitCheckout, { tier, digest, origin }: Appl
   const at = commits.findIndex((commit) => commit.version(tier)?.digest === digest);
   const match = commits[at];
   if (match === undefined) return false;
-  const digestOf = (commit: InventoryCommit): string => commit.version(tier)?.digest ?? '';
-  const later = commits.slice(0, at);
-  const earlier = then?.earlier;
-  if (earlier !== undefined)
-    return !earlier.includes(match.id) || !later.some((commit) => earlier.includes(commit.id) || superseded.has(digestOf(commit)));
-  // Without the other checkout's commits, only a return to an inventory of this history is known to be deliberate.
-  const repeated = later.map(digestOf).filter((one) => superseded.has(one));
-  return repeated.every((one) => commits.slice(at).some((commit) => digestOf(commit) === one));
+  const earlier = then?.earlier ?? [];
+  if (!earlier.includes(match.id)) return !leadsToSuperseded(commits, at, tier, superseded);
+  return !commits.slice(0, at).some((commit) => earlier.includes(commit.id) || superseded.has(digestOf(commit, tier)));
 }
 
 /**
- * A squash merge or a rebase onto other changes makes an inventory that was never applied. It has the last one if it has all that the last
- * one had changed since the newest commit that the two checkouts share.
+ * A squash merge or a rebase onto other changes makes an inventory that was never applied. It has the last one if it introduces all that
+ * the last one had changed since the newest commit that the two checkouts share.
  */
-function hasMergedLatest({ commits }: GitCheckout, { tier, origin }: AppliedInventory): boolean {
-  const { earlier = [], parts } = origin?.git ?? {};
-  const at = commits.findIndex(({ id }) => earlier.includes(id));
-  const base = commits[at]?.version(tier);
-  if (parts === undefined || base === undefined || base === null) return false;
-  const before = new Set(base.parts());
-  const after = new Set(parts.split(' '));
+function hasMergedLatest({ commits }: GitCheckout, latest: AppliedInventory, superseded: ReadonlySet<string>): boolean {
+  const { tier, origin } = latest;
+  const shared = commits.findIndex(({ id }) => origin?.git?.earlier?.includes(id) === true);
+  const base = commits[shared];
+  if (base === undefined) return false;
+  const at = commits.slice(0, shared).findLastIndex(hasChangesSince(base, latest));
+  const merge = commits[at];
+  if (merge === undefined || superseded.has(digestOf(merge, tier)) || leadsToSuperseded(commits, at, tier, superseded)) return false;
+  // A cherry-pick onto an old branch lacks the reverts since that branch was applied. There are none if the last inventory came right after it.
+  const onto = commits.slice(at, shared).find((commit) => superseded.has(digestOf(commit, tier)));
+  return onto === undefined || digestOf(onto, tier) === [...superseded].at(-1) || hasChangesSince(onto, latest)(merge);
+}
+
+/** Matches no commit if the last inventory equals `base`, as after a revert: every branch from `base` would match. */
+function hasChangesSince(base: InventoryCommit, { tier, origin }: AppliedInventory): (commit: InventoryCommit) => boolean {
+  const before = new Set(base.version(tier)?.parts());
+  const after = new Set(origin?.git?.parts?.split(' '));
   const changed = [...before, ...after].filter((part) => before.has(part) !== after.has(part));
-  return commits.slice(0, at).some((commit) => {
+  if (before.size === 0 || after.size === 0 || changed.length === 0) return () => false;
+  return (commit) => {
     const merged = new Set(commit.version(tier)?.parts());
     return merged.size > 0 && changed.every((part) => merged.has(part) === after.has(part));
-  });
+  };
 }
+
+/**
+ * Whether a superseded inventory follows the commit at this index, which then predates the last inventory instead of containing it. A return
+ * to an older inventory of the same history does not count, because that is a deliberate revert.
+ */
+function leadsToSuperseded(
+  commits: readonly InventoryCommit[],
+  at: number,
+  tier: DeploymentTier,
+  superseded: ReadonlySet<string>,
+): boolean {
+  const later = commits.slice(0, at).map((commit) => digestOf(commit, tier));
+  return later.some((digest) => superseded.has(digest) && !commits.slice(at).some((commit) => digestOf(commit, tier) === digest));
+}
+
+const digestOf = (commit: InventoryCommit, tier: DeploymentTier): string => commit.version(tier)?.digest ?? '';
 
 /** The newest inventory that this checkout shares with the cluster, or with the checkout that has applied the last one. */
 function baseOf(
@@ -114,7 +136,7 @@ function baseOf(
 ): InventoryVersion | null {
   if (superseded.has(own.digest)) return own;
   const shared = commits.find(
-    (commit) => latest.origin?.git?.earlier?.includes(commit.id) === true || superseded.has(commit.version(latest.tier)?.digest ?? ''),
+    (commit) => latest.origin?.git?.earlier?.includes(commit.id) === true || superseded.has(digestOf(commit, latest.tier)),
   );
   return shared?.version(latest.tier) ?? null;
 }

@@ -31,7 +31,12 @@ function edit(dir: string, topics: string, rest = '', file = 'fams.yaml'): void 
 function commit(dir: string, ...change: [string, string?, string?]): void {
   edit(dir, ...change);
   git(dir, 'add', '.');
-  git(dir, 'commit', '--allow-empty', '-m', change[0]);
+  git(dir, 'commit', '--allow-empty', '-m', `${change[0]} in ${dir}`);
+}
+
+function addTopic(dir: string): void {
+  appendFileSync(join(root, dir, 'fams.yaml'), 'topics: [{ name: ledger }]\n');
+  git(dir, 'commit', '--all', '-m', `topic in ${dir}`);
 }
 
 const clone = (dir: string, ...flags: readonly string[]): void => git('.', 'clone', ...flags, `file://${join(root, 'main')}`, dir);
@@ -150,10 +155,6 @@ it('a branch that was reset to before a pushed commit is stale', async () => {
 });
 
 it('a squash merge onto another change has the last inventory, but that change alone has not', async () => {
-  const addTopic = (dir: string): void => {
-    appendFileSync(join(root, dir, 'fams.yaml'), 'topics: [{ name: ledger }]\n');
-    git(dir, 'commit', '--all', '-m', 'topic');
-  };
   clone('feature');
   commit('feature', 'a, b');
   await apply('feature');
@@ -162,6 +163,66 @@ it('a squash merge onto another change has the last inventory, but that change a
   edit('main', 'a, b');
   addTopic('main');
   expect(await standing('main')).toBe('new');
+  commit('main', 'a');
+  expect(await standing('main')).toBe('new');
+});
+
+it('the merge of two branches that were applied one after the other is current', async () => {
+  clone('feature');
+  commit('main', 'a, b');
+  await apply('main');
+  addTopic('feature');
+  await apply('feature');
+  addTopic('main');
+  expect(await standing('main')).toBe('new');
+});
+
+describe('a branch that is kept after its squash merge is stale', () => {
+  beforeEach(() => clone('feature'));
+
+  it('once the merge has been reverted', async () => {
+    for (const dir of ['feature', 'main']) commit(dir, 'a, b');
+    await apply('main');
+    commit('main', 'a');
+    await apply('main');
+    expect(await standing('feature')).toBe('stale, from a,b');
+    addTopic('feature');
+    expect(await standing('feature')).toBe('stale, from a,b');
+  });
+
+  it('if it has cherry-picked the last change, but not the revert before it', async () => {
+    for (const dir of ['feature', 'main']) commit(dir, 'a, b');
+    await apply('main');
+    commit('main', 'a');
+    await apply('main');
+    for (const dir of ['feature', 'main']) addTopic(dir);
+    await apply('main');
+    expect(await standing('feature')).toBe('stale, from a,b');
+  });
+
+  it('once a part of the merge has been reverted', async () => {
+    for (const dir of ['feature', 'main']) {
+      edit(dir, 'a, b');
+      addTopic(dir);
+    }
+    await apply('main');
+    edit('main', 'a');
+    addTopic('main');
+    await apply('main');
+    expect(await standing('feature')).toBe('stale, from a,b');
+    edit('feature', 'a, b, c');
+    addTopic('feature');
+    expect(await standing('feature')).toBe('stale, from a,b');
+  });
+
+  it('although the last inventory equals one of its earlier commits', async () => {
+    commit('feature', 'a, b');
+    for (const dir of ['feature', 'main']) commit(dir, 'a, b, c');
+    await apply('main');
+    commit('main', 'a, b');
+    await apply('main');
+    expect(await standing('feature')).toBe('stale, from a,b,c');
+  });
 });
 
 it('without git, the file that was applied last may go back, and a copy may not', async () => {
