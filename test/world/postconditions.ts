@@ -52,9 +52,12 @@ export const describeEnd = (ending: RunEnd): string =>
 const changesOf = ({ applied }: RunResult): number => applied.actions.filter(({ outcome }) => outcome === 'changed').length;
 
 /** Faults must surface as actionable errors, and a run that exits must release the lock. */
-function requireCleanExit(world: World, { name, conduct, cluster }: Operator, ending: RunEnd): void {
+function requireCleanExit(world: World, { name, conduct, cluster, aborter }: Operator, ending: RunEnd): void {
   if (ending.kind === 'killed') return;
-  if (ending.kind === 'failed' && (!(ending.error instanceof AppError) || ending.error.code === 'BUG')) throw ending.error;
+  // The simulation has no CLI, which reports the signal's reason as INTERRUPTED.
+  const isInterrupted = ending.kind === 'failed' && aborter.signal.aborted && ending.error === aborter.signal.reason;
+  if (ending.kind === 'failed' && !isInterrupted && (!(ending.error instanceof AppError) || ending.error.code === 'BUG'))
+    throw ending.error;
   const left = world.quiet ? hostLocksOf(world, cluster).find(({ lock }) => lock?.user === name) : undefined;
   if (left !== undefined) throw new Violation(`${name} exited without releasing the lock on ${left.host}`);
   if (ending.kind !== 'failed' || !(ending.error instanceof AppError) || conduct.acted === 0) return;
