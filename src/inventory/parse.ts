@@ -9,7 +9,7 @@ import { migrateDeprecatedKeys } from './deprecated.js';
 import { completionsOf, PLACEHOLDER_HOST, type Omission, type OmittedLine } from './omissions.js';
 import { checkClientListeners } from './rules/client-listener.js';
 import { reportSchemaIssue, flattenUnionIssue, type SchemaIssue } from './text/explain.js';
-import { inventoryJsonSchema, type JsonSchema } from './schema/json-schema.js';
+import { inventoryJsonSchema } from './schema/json-schema.js';
 import { formatKeyPath, valueAtKeyPath } from './text/path.js';
 import { InventoryProblemCollector } from './text/problems.js';
 import { parseWithQuotedNumbers } from './text/quoted-numbers.js';
@@ -115,9 +115,8 @@ function validate(
   const isReported = ({ path }: SchemaIssue): boolean =>
     valueAtKeyPath(source.value, path) === undefined &&
     source.faults.some((fault) => path.length > 0 && formatKeyPath(fault.path) === formatKeyPath(path));
-  let jsonSchema: JsonSchema | undefined;
   for (const issue of issues.filter((candidate) => !isReported(candidate)))
-    reportSchemaIssue(issue, { source, problems, specs, schema: () => (jsonSchema ??= inventoryJsonSchema(specs)) });
+    reportSchemaIssue(issue, { source, problems, specs, schema: () => inventoryJsonSchema(specs) });
   // Most rules depend on the Kafka version. Applying those of the default version would only add false errors.
   if (issues.some(({ path }) => formatKeyPath(path) === 'kafka.version')) return undefined;
   const inventory = parsed.data ?? repairedInventory(schema, value, issues);

@@ -6,23 +6,24 @@ import { hostEntryLabel, isSetInInventory, inventoryPathOf, type InventoryRuleCo
 
 interface Directory {
   readonly path: string;
-  readonly machine: string;
   readonly origin: KeyPath;
   readonly label: string;
 }
 
 export function checkDirectoryOverlap(context: InventoryRuleContext): void {
   const homes = new Map<string, number>();
-  const all: Directory[] = [];
+  const byMachine = new Map<string, Directory[]>();
   for (const i of context.uniqueHosts) {
     const host = context.cluster.hosts[i];
     if (host === undefined || !checkHome(context, host, i, homes)) continue;
     if (host.java.home !== null) checkPath(context, inventoryPathOf(context, i, ['java', 'home']), host, host.java.home);
+    const others = byMachine.get(machineKey(host)) ?? [];
+    byMachine.set(machineKey(host), others);
     for (const directory of dataDirs(context, host, i)) {
       if (!checkPath(context, directory.origin, host, directory.path)) continue;
       checkReservedDirs(context, directory, host);
-      checkOverlap(context, directory, all);
-      all.push(directory);
+      checkOverlap(context, directory, others);
+      others.push(directory);
     }
   }
 }
@@ -55,7 +56,7 @@ function dataDirs(context: InventoryRuleContext, host: Host, i: number): readonl
     Object.entries(host.settings[name]?.dirs ?? {}).flatMap(([key, paths]) => {
       const origin = inventoryPathOf(context, i, [section.key, ...(section.configDirs.includes(key) ? ['config'] : []), key]);
       const label = `the ${section.key} ${key} directory of ${host.name}`;
-      return paths.map((path) => ({ path, machine: machineKey(host), origin, label }));
+      return paths.map((path) => ({ path, origin, label }));
     }),
   );
 }
@@ -83,8 +84,8 @@ function checkReservedDirs({ problems, specs, cluster }: InventoryRuleContext, {
   }
 }
 
-function checkOverlap({ problems }: InventoryRuleContext, { path, machine, origin }: Directory, others: readonly Directory[]): void {
-  const other = others.find((dir) => dir.machine === machine && (contains(dir.path, path) || contains(path, dir.path)));
+function checkOverlap({ problems }: InventoryRuleContext, { path, origin }: Directory, others: readonly Directory[]): void {
+  const other = others.find((dir) => contains(dir.path, path) || contains(path, dir.path));
   if (other === undefined) return;
   const relation = other.path === path ? 'is the same as' : contains(other.path, path) ? 'is inside' : 'contains';
   problems.error(origin, `${relation} ${other.label}`, 'Use separate directories that do not overlap.');

@@ -9,9 +9,14 @@ export interface JsonSchema {
   readonly anyOf?: readonly JsonSchema[];
 }
 
-/** Targets draft 7, which editors support. */
-export const inventoryJsonSchema = (specs: readonly ComponentSpec[]): JsonSchema =>
-  z.toJSONSchema(inventorySchema(specs), { io: 'input', target: 'draft-7' }) as JsonSchema;
+const cache = new WeakMap<readonly ComponentSpec[], JsonSchema>();
+
+/** Targets draft 7, which editors support. Cached, because a run may parse many invalid inventories from the git history. */
+export function inventoryJsonSchema(specs: readonly ComponentSpec[]): JsonSchema {
+  const schema = cache.get(specs) ?? (z.toJSONSchema(inventorySchema(specs), { io: 'input', target: 'draft-7' }) as JsonSchema);
+  cache.set(specs, schema);
+  return schema;
+}
 
 export function validKeysAt(schema: JsonSchema, path: readonly PropertyKey[]): readonly string[] {
   let level: readonly JsonSchema[] = [schema];

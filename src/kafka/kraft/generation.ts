@@ -27,11 +27,10 @@ const kraftConfigRules: KafkaConfigRules = {
   rejectWrites: { 'max.message.bytes': '78' },
   keylessRecordEffect: 'Brokers reject records without a key for a compacted topic.',
   parseNodeConfig: staticNodeConfig,
-  validate: ({ hosts }) =>
-    effectiveBrokerConfigs(hosts, numericBrokerDefaults).flatMap((broker) => [
-      ...checkCommonBrokerConfigs(broker),
-      ...checkKraftTimeouts(broker, hosts),
-    ]),
+  validate: ({ hosts }) => {
+    const brokers = effectiveBrokerConfigs(hosts, numericBrokerDefaults);
+    return [...brokers.flatMap(checkCommonBrokerConfigs), ...checkKraftTimeouts(hosts, brokers)];
+  },
 };
 
 function releaseOf(version: string): KafkaRelease {

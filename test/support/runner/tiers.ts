@@ -54,6 +54,7 @@ export const TIERS: Readonly<Record<Tier, readonly string[]>> = {
     'unit/cli/suggested-commands',
     'unit/hosts/session/shell-text',
     'unit/inventory/any-text',
+    'unit/inventory/many-hosts',
     'unit/kafka/kraft/plan/listener-certificates',
     'unit/plan/replicas/racks',
     'unit/run/pki',

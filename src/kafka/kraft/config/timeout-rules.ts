@@ -8,24 +8,35 @@ import { brokerConfigsForControllers } from './cluster-settings.js';
 const SESSION = 'broker.session.timeout.ms';
 const HEARTBEAT = 'broker.heartbeat.interval.ms';
 
-export const checkKraftTimeouts = (broker: BrokerConfig, hosts: readonly Host[]): readonly ConfigProblem[] => [
-  ...sessionProblems(broker, hosts),
-  ...checkConfigNotAboveOther(
-    broker,
-    'group.min.session.timeout.ms',
-    'group.max.session.timeout.ms',
-    'Otherwise no consumer with the classic protocol can join a group.',
-  ),
-];
+interface ControllerSession {
+  /** Index of the host in the inventory. */
+  readonly host: number;
+  readonly timeout: string | undefined;
+}
+
+export function checkKraftTimeouts(hosts: readonly Host[], brokers: readonly BrokerConfig[]): readonly ConfigProblem[] {
+  const inherited = brokerConfigsForControllers(hosts)[SESSION];
+  const controllers = hosts.flatMap(({ settings: { controller } }, host) =>
+    controller === undefined ? [] : [{ host, timeout: controller.config[SESSION] ?? inherited }],
+  );
+  return brokers.flatMap((broker) => [
+    ...sessionProblems(broker, controllers),
+    ...checkConfigNotAboveOther(
+      broker,
+      'group.min.session.timeout.ms',
+      'group.max.session.timeout.ms',
+      'Otherwise no consumer with the classic protocol can join a group.',
+    ),
+  ]);
+}
 
 /** The controllers enforce the session timeout, so a rolling restart does not stop at the first broker that it breaks. */
-function sessionProblems(broker: BrokerConfig, hosts: readonly Host[]): readonly ConfigProblem[] {
+function sessionProblems(broker: BrokerConfig, controllers: readonly ControllerSession[]): readonly ConfigProblem[] {
   const heartbeat = broker.read(HEARTBEAT);
-  const inherited = brokerConfigsForControllers(hosts)[SESSION] ?? broker.read(SESSION);
   const describe = (key: string, value: number): string => `${key}: ${describeConfigValue(key, String(value))}`;
-  return hosts.flatMap(({ settings: { controller } }, host): readonly ConfigProblem[] => {
-    const session = Number(controller?.config[SESSION] ?? inherited);
-    if (controller === undefined || !(session <= heartbeat)) return [];
+  return controllers.flatMap(({ host, timeout }): readonly ConfigProblem[] => {
+    const session = Number(timeout ?? broker.read(SESSION));
+    if (!(session <= heartbeat)) return [];
     const paths = [
       ...inventoryPathsOfConfigKeys(host, 'controller', [SESSION]),
       ...inventoryPathsOfConfigKeys(broker.host, 'kafka', [SESSION, HEARTBEAT]),

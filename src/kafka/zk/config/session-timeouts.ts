@@ -1,5 +1,6 @@
 // Validates ZooKeeper's timing configs, and the session timeout that the brokers request.
 import type { ComponentSettings, Host } from '../../../model/cluster.js';
+import { groupBy } from '../../../util/collections.js';
 import type { ConfigProblem } from '../../generation.js';
 import { inventoryPathsOfConfigKeys, type BrokerConfig } from '../../broker-rules.js';
 
@@ -12,14 +13,18 @@ interface ServerConfig {
   readonly config: ComponentSettings['config'];
 }
 
+interface SessionLimits extends Pick<ServerConfig, 'host'> {
+  readonly min: number;
+  readonly max: number;
+}
+
 export function validateZkSessionTimeouts(hosts: readonly Host[], brokers: readonly BrokerConfig[]): readonly ConfigProblem[] {
   const servers = hosts.flatMap(({ settings: { zookeeper } }, host) =>
     zookeeper === undefined ? [] : [{ host, config: zookeeper.config }],
   );
-  return [
-    ...servers.flatMap(serverProblems),
-    ...brokers.flatMap(({ host, read }) => timeoutProblems(host, read(SESSION_TIMEOUT), servers)),
-  ];
+  // By default every host runs ZooKeeper, so each broker is compared only with the distinct limits.
+  const limits = [...groupBy(servers.map(sessionLimitsOf), ({ min, max }) => `${min} ${max}`).values()].map(([first]) => first);
+  return [...servers.flatMap(serverProblems), ...brokers.flatMap(({ host, read }) => timeoutProblems(host, read(SESSION_TIMEOUT), limits))];
 }
 
 /** The inventory paths to blame for a problem with these config keys. Falls back to the host's entry if none of the keys is set. */
@@ -52,14 +57,15 @@ function serverProblems({ host, config }: ServerConfig): readonly ConfigProblem[
 }
 
 /** ZooKeeper silently clamps the requested session timeout, by default to between 2 and 20 ticks. */
-function timeoutProblems(broker: number, requested: number, servers: readonly ServerConfig[]): readonly ConfigProblem[] {
-  const limits = servers.map(({ host, config }) => {
-    const limit = (key: string, ticks: number): number => {
-      const configured = Number(config[key] ?? -1);
-      return configured === -1 ? ticks * Number(config['tickTime']) : configured;
-    };
-    return { host, min: limit('minSessionTimeout', 2), max: limit('maxSessionTimeout', 20) };
-  });
+function sessionLimitsOf({ host, config }: ServerConfig): SessionLimits {
+  const limit = (key: string, ticks: number): number => {
+    const configured = Number(config[key] ?? -1);
+    return configured === -1 ? ticks * Number(config['tickTime']) : configured;
+  };
+  return { host, min: limit('minSessionTimeout', 2), max: limit('maxSessionTimeout', 20) };
+}
+
+function timeoutProblems(broker: number, requested: number, limits: readonly SessionLimits[]): readonly ConfigProblem[] {
   const server = limits.find(({ min, max }) => requested < min || requested > max);
   if (server === undefined) return [];
   const { host, min, max } = server;
