@@ -2,8 +2,8 @@
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { fileURLToPath } from 'node:url';
-import { AppError, hasErrorCode } from '../errors/app-error.js';
-import { combineAbortSignals, whenAborted } from '../util/signals.js';
+import { AppError, errorMessageOf, hasErrorCode } from '../errors/app-error.js';
+import { combineAbortSignals } from '../util/signals.js';
 import { MAX_UNPACKED_BYTES } from './archive/entry-rules.js';
 import { toInterruptedIfAborted, bundleMissingError } from './errors.js';
 
@@ -26,6 +26,7 @@ const todo = (key: string): readonly string[] => [
 export const redactUrl = (url: URL): string => `${url.protocol}//${url.host}${url.pathname}`;
 
 const ATTEMPTS = 3;
+const MAX_REDIRECTS = 20;
 
 /** Starts again if the connection is cut, because not every server has range requests. @throws AppError BUNDLE_MISSING */
 export async function download(url: URL, to: string, options: DownloadOptions): Promise<void> {
@@ -53,14 +54,11 @@ const CUT_CODES = ['UND_ERR_SOCKET', 'UND_ERR_RES_CONTENT_LENGTH_MISMATCH', 'ECO
 
 async function downloadOnce(url: URL, to: string, options: DownloadOptions): Promise<Failure | null> {
   const { signal, progress, detail, idleTimeoutMs = 30_000 } = options;
-  // Node's own fetch ignores the proxy variables.
-  const { EnvHttpProxyAgent, fetch } = await import('undici');
+  // Node's own fetch ignores the proxy variables. Any fetch would also decompress a .tgz that is served with Content-Encoding: gzip.
+  const { EnvHttpProxyAgent, interceptors, request } = await import('undici');
   const idle = new AbortController();
   const timer = setTimeout(() => idle.abort(), idleTimeoutMs);
   const stopped = combineAbortSignals(idle.signal, signal);
-  // On Node 20, undici cannot read the listener limit of a signal from combineAbortSignals.
-  const request = new AbortController();
-  whenAborted(stopped, () => request.abort(stopped.reason));
   let received = 0;
   const trackProgress = async function* (chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
     for await (const chunk of chunks) {
@@ -74,21 +72,36 @@ async function downloadOnce(url: URL, to: string, options: DownloadOptions): Pro
   let dispatcher: InstanceType<typeof EnvHttpProxyAgent> | undefined;
   try {
     // Many proxies allow a tunnel only to port 443, so plain HTTP goes without one.
-    dispatcher = new EnvHttpProxyAgent({ proxyTunnel: false });
+    dispatcher = new EnvHttpProxyAgent({ proxyTunnel: false, httpProxy: proxyUrlIn('http_proxy'), httpsProxy: proxyUrlIn('https_proxy') });
     stopped.throwIfAborted();
-    const response = await fetch(url, { dispatcher, signal: request.signal, headers: { 'accept-encoding': 'identity' } });
-    if (!response.ok || response.body === null) throw new Error(`the server returned ${response.status} ${response.statusText}`.trim());
-    progress(`Downloading ${redactUrl(url)}${sizeSuffix(response.headers.get('content-length'))}`);
-    await pipeline(response.body, trackProgress, createWriteStream(to), { signal: stopped });
+    const { statusCode, statusText, headers, body } = await request(url, {
+      dispatcher: dispatcher.compose(interceptors.redirect({ maxRedirections: MAX_REDIRECTS })),
+      signal: stopped,
+      headers: { accept: '*/*', 'accept-encoding': 'identity', 'user-agent': 'fams-ops' },
+    });
+    // Destroying the dispatcher fails a body that was not read.
+    body.on('error', () => undefined);
+    if (statusCode >= 300) throw new Error(`the server returned ${statusCode} ${statusText}`.trim());
+    progress(`Downloading ${redactUrl(url)}${sizeSuffix(Number(headers['content-length']))}`);
+    await pipeline(body, trackProgress, createWriteStream(to), { signal: stopped });
     return null;
   } catch (cause) {
     if (idle.signal.aborted)
       return { reason: `no data for ${idleTimeoutMs / 1000} s after receiving ${received} bytes`, isCut: received > 0, cause };
-    return { reason: reasonOf(cause), isCut: cause instanceof Error && hasErrorCode(cause.cause, ...CUT_CODES), cause };
+    return { reason: reasonOf(cause), isCut: hasErrorCode(cause, ...CUT_CODES), cause };
   } finally {
     clearTimeout(timer);
     await dispatcher?.destroy();
   }
+}
+
+/** Empty if there is no proxy. The scheme is optional, as for curl. The error omits the value, which may contain a password. */
+function proxyUrlIn(variable: string): string {
+  const name = variable in process.env ? variable : variable.toUpperCase();
+  const value = process.env[name] ?? '';
+  const url = value === '' || value.includes('://') ? value : `http://${value}`;
+  if (url !== '' && !URL.canParse(url)) throw new Error(`${name} is not a URL such as http://HOST:PORT`);
+  return url;
 }
 
 /** Throws BUNDLE_MISSING if the file URL refers to another host. */
@@ -115,13 +128,8 @@ export function parseDownloadUrl(text: string, key: string): URL {
 
 const megabytes = (bytes: number): string => (bytes / 1e6).toFixed(1);
 
-function sizeSuffix(contentLength: string | null): string {
-  const bytes = Number(contentLength);
-  return bytes > 0 ? ` (${megabytes(bytes)} MB)` : '';
-}
+const sizeSuffix = (bytes: number): string => (bytes > 0 ? ` (${megabytes(bytes)} MB)` : '');
 
-/** fetch() reports only "fetch failed"; the actual error is in `cause`. */
-function reasonOf(error: unknown): string {
-  if (!(error instanceof Error)) return String(error);
-  return error.cause instanceof Error ? error.cause.message || String(error.cause) : error.message;
-}
+/** A failed connection to a name with several addresses has no message of its own. */
+const reasonOf = (error: unknown): string =>
+  error instanceof AggregateError ? error.errors.map(errorMessageOf).join(', ') : errorMessageOf(error);

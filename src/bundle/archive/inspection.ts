@@ -35,6 +35,7 @@ export async function inspectArchive(
   { signal, name = path }: ArchiveInspectionOptions = {},
 ): Promise<ArchiveInspection> {
   const { sha256, sha512, bytes } = await hashFile(path, { todo: [missingArchiveRemedy(product, wanted)], signal });
+  if (isHtml(await readFileHead(path))) throw bundleRefusedError(name, HTML_REASON, HTML_REMEDY);
   checkChecksums(product, name, { sha256, sha512 }, wanted);
   let tree: ArchiveTree;
   let files: readonly UnpackedFile[];
@@ -42,12 +43,7 @@ export async function inspectArchive(
     tree = await readArchiveTree(path, bytes, signal, product.inspectedFiles);
     files = tree.files();
   } catch (error) {
-    const isHtmlPage = isHtml(await readFileHead(path));
-    throw toInterruptedIfAborted(
-      isHtmlPage ? bundleRefusedError(name, HTML_REASON, HTML_REMEDY) : toBundleError(product, name, error),
-      signal,
-      `Reading ${name}`,
-    );
+    throw toInterruptedIfAborted(toBundleError(product, name, error), signal, `Reading ${name}`);
   }
   const contents = recogniseContents(product, name, tree, files);
   const oldLibraries = [...tree.oldLibraries].toSorted();

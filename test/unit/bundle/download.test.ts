@@ -11,13 +11,14 @@ import { kafkaProduct } from '../../../src/bundle/products/kafka.js';
 import { BYTES, EXPECTED, scratch, TOP } from './archives.js';
 import { failure, obtain } from './obtain-helpers.js';
 
-/** Starts a loopback HTTP server that records the requested URLs. */
+/** Starts a loopback HTTP server that records the requested URLs and refuses tunnels. */
 async function serve(listener: RequestListener): Promise<{ readonly url: string; readonly asked: string[] }> {
   const requests: string[] = [];
   const server = createServer((request, response) => {
     requests.push(request.url ?? '');
     listener(request, response);
   });
+  server.on('connect', (_, socket) => socket.end('HTTP/1.1 407 Proxy Authentication Required\r\n\r\n'));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   onTestFinished(() => {
     server.closeAllConnections();
@@ -52,7 +53,7 @@ describe('a URL', () => {
 
   it('is not cached if the archive is rejected, and is named in the error', async () => {
     const cache = scratch();
-    const { url } = await serve((_, response) => response.end('<html>sign in first</html>'));
+    const { url } = await serve((_, response) => response.end('not an archive'));
     const { code, where } = await failure(obtain(`${url}/kafka.tgz`, cache));
     expect({ code, where }).toEqual({ code: 'BUNDLE_REFUSED', where: { file: `${url}/kafka.tgz` } });
     const other = await failure(obtain(`${url}/kafka.tgz`, cache, { sha256: '0'.repeat(64) }));
@@ -118,9 +119,33 @@ describe('a URL', () => {
     expect([proxy.asked, server.asked]).toEqual([[`${server.url}/other.example`], ['/127.0.0.1']]);
   });
 
-  it('is rejected if a captive portal responds with an HTML page', async () => {
+  it('takes a proxy without a scheme, and names an invalid variable without its value', async () => {
+    const proxy = await serve((_, response) => response.end(BYTES));
+    vi.stubEnv('no_proxy', '');
+    vi.stubEnv('http_proxy', 'http://me:hush@127.0.0.1:port');
+    const { message } = await failure(obtain('http://127.0.0.1:1024/kafka.tgz', scratch()));
+    expect(message).toBe('Could not download the archive: http_proxy is not a URL such as http://HOST:PORT');
+    vi.stubEnv('http_proxy', new URL(proxy.url).host);
+    await obtain('http://127.0.0.1:1024/kafka.tgz', scratch());
+    expect(proxy.asked).toEqual(['http://127.0.0.1:1024/kafka.tgz']);
+  });
+
+  it('fails with the status of a proxy that refuses the tunnel', async () => {
+    vi.stubEnv('no_proxy', '');
+    vi.stubEnv('https_proxy', (await serve((_, response) => response.end())).url);
+    expect((await failure(obtain('https://127.0.0.1:1024/kafka.tgz', scratch()))).message).toMatch(/Proxy.*407/);
+  });
+
+  it('follows redirects, and keeps the bytes of an archive with Content-Encoding: gzip', async () => {
+    const mirror = await serve((_, response) => response.writeHead(200, { 'content-encoding': 'gzip' }).end(BYTES));
+    const { url } = await serve((_, response) => response.writeHead(302, { location: `${mirror.url}/near?key=1` }).end('moved'));
+    expect(readFileSync((await obtain(url, scratch())).bundle.archive).equals(BYTES)).toBe(true);
+    expect(mirror.asked).toEqual(['/near?key=1']);
+  });
+
+  it.each([{}, { sha256: '0'.repeat(64) }])('is rejected if a captive portal responds with an HTML page (%j)', async (checksum) => {
     const { url } = await serve((_, response) => response.end('<!doctype html><title>Sign in</title>'));
-    const { message, todo } = await failure(obtain(`${url}/kafka.tgz`, scratch()));
+    const { message, todo } = await failure(obtain(`${url}/kafka.tgz`, scratch(), checksum));
     expect(message).toContain('it is an HTML page, not an archive; a captive portal or proxy responded instead of the server');
     expect(todo.join()).toContain('Sign in to the network');
   });
