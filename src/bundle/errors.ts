@@ -3,6 +3,7 @@ import { AppError, type ErrorLocation } from '../errors/app-error.js';
 import type { SoftwareProduct, RequiredRelease } from './product.js';
 
 const DOWNLOAD_AGAIN = 'Download the archive again from a trusted source.';
+const FETCH_ONCE = 'Run "fams-ops bundle" once with network access.';
 
 /** The error for an archive that is readable but not acceptable. `reason` follows "The archive was rejected: " in the message. */
 export function bundleRefusedError(archive: string, reason: string, todo: readonly string[] = [DOWNLOAD_AGAIN]): AppError {
@@ -12,6 +13,26 @@ export function bundleRefusedError(archive: string, reason: string, todo: readon
 export function bundleMissingError(problem: string, where: ErrorLocation, todo: readonly string[], cause?: unknown): AppError {
   return new AppError('BUNDLE_MISSING', problem, { where, todo, cause });
 }
+
+/** The software could be fetched, but the run is offline. */
+export class NotCachedError extends AppError {
+  /** False for a URL and for Python packages. */
+  readonly needsMaven: boolean;
+
+  constructor(problem: string, { needsMaven, where = {}, todo = [FETCH_ONCE] }: NotCachedDetails) {
+    super('BUNDLE_MISSING', problem, { where, todo });
+    this.needsMaven = needsMaven;
+  }
+}
+
+interface NotCachedDetails {
+  readonly needsMaven: boolean;
+  readonly where?: ErrorLocation;
+  readonly todo?: readonly string[];
+}
+
+export const notCachedError = (what: string, details: NotCachedDetails): AppError =>
+  new NotCachedError(`${what} is not in the cache, and --offline prevents downloading it`, details);
 
 export const missingArchiveRemedy = (product: SoftwareProduct, wanted: Pick<RequiredRelease, 'version' | 'scala'>): string =>
   product.archiveRemedy ??

@@ -11,7 +11,7 @@ import { withTempDirectory } from './cache.js';
 import { bundleDigestOf } from './identity.js';
 import { runMaven } from './maven/maven.js';
 import type { Bundle, ObtainBundleOptions, SoftwareSource } from './obtain.js';
-import { bundleMissingError, installJdkRemedy } from './errors.js';
+import { bundleMissingError, installJdkRemedy, NotCachedError } from './errors.js';
 import { shippedFilesIn } from './shipped-files.js';
 import { sha256 } from '../util/sha256.js';
 
@@ -78,11 +78,9 @@ export async function obtainJobsJar(options: ObtainBundleOptions, module: JavaMo
   const existing = (await findJar(packagedJarPath(module, jobsDir), sources)) ?? (await findJar(path, sources));
   if (existing !== null) return existing;
   if (options.offline)
-    throw bundleMissingError(
-      `The jobs jar (${path}) is missing or out of date, and --offline prevents the downloads needed to build it`,
-      {},
-      ['Run "fams-ops bundle" once with network access.'],
-    );
+    throw new NotCachedError(`The jobs jar (${path}) is missing or out of date, and --offline prevents the downloads needed to build it`, {
+      needsMaven: true,
+    });
   return saveJar(path, sources, await build(module, jobsDir, options));
 }
 

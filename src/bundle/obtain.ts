@@ -16,7 +16,7 @@ import { findCachedArchive, inspectArchiveCached, type BundleCacheOptions } from
 import { listPinnedReleases, pinnedBytesOf, type BundleLockFile } from './lock.js';
 import { fetchJars } from './maven/maven.js';
 import type { SoftwareProduct, RequiredRelease } from './product.js';
-import { bundleMissingError } from './errors.js';
+import { bundleMissingError, notCachedError } from './errors.js';
 import type { Library } from './sbom.js';
 import { createLockFile, findLockFile } from './project-lock.js';
 
@@ -111,7 +111,7 @@ async function downloadBundle(product: SoftwareProduct, url: URL, request: Requi
   const archive = join(cacheDir, `download-${shortHash(`${url.href} ${wanted.sha256 ?? wanted.sha512 ?? ''}`)}.tgz`);
   const cached = await findCachedArchive(product, archive, wanted, options);
   if (cached !== undefined) return { ...cached, archive, source, official: isOfficial(product, cached) };
-  if (options.offline) throw offlineError(product, source);
+  if (options.offline) throw offlineError(product, source, { needsMaven: false });
   const result = await withTempDirectory(cacheDir, async (dir) => {
     const file = join(dir, 'archive.tgz');
     await download(url, file, { ...options, key: inventoryKeyOf(product) });
@@ -172,11 +172,14 @@ const isOfficial = ({ officialChecksums }: SoftwareProduct, { sha256 }: ArchiveI
 
 const inventoryKeyOf = ({ name }: SoftwareProduct): string => `${name}.bundle`;
 
-const offlineError = (product: SoftwareProduct, source: string): AppError =>
-  bundleMissingError(`${source} is not in the cache, and --offline prevents downloading it`, {}, [
-    'Run "fams-ops bundle" once with network access, or copy the cache from a machine where you ran it.',
-    product.downloadWorkaround ?? `Or set ${inventoryKeyOf(product)} to the path of the official archive.`,
-  ]);
+const offlineError = (product: SoftwareProduct, source: string, { needsMaven = true } = {}): AppError =>
+  notCachedError(source, {
+    needsMaven,
+    todo: [
+      'Run "fams-ops bundle" once with network access, or copy the cache from a machine where you ran it.',
+      product.downloadWorkaround ?? `Or set ${inventoryKeyOf(product)} to the path of the official archive.`,
+    ],
+  });
 
 async function noLockFileError(product: SoftwareProduct, wanted: RequiredRelease): Promise<AppError> {
   const supported = (await listPinnedReleases(product)).join(', ');

@@ -6,10 +6,9 @@ import { writeFileAtomically } from '../util/atomic-write.js';
 import { sumOf } from '../util/collections.js';
 import type { TarFile } from './archive/tarball.js';
 import { withTempDirectory } from './cache.js';
-import { bundleMissingError } from './errors.js';
+import { notCachedError } from './errors.js';
 import { hashFile, readStatFingerprint } from './file-hash.js';
 import type { Bundle, ObtainBundleOptions, SoftwareSource } from './obtain.js';
-import type { AppError } from '../errors/app-error.js';
 
 /** `stamp` shows that the archive is still the one that was described. */
 export const packedSchema = z.object({ stamp: z.string(), digest: z.string(), sha256: z.string(), bytes: z.number() });
@@ -34,11 +33,6 @@ export async function describeArchive<T extends object>(archive: string, descrip
   await writeFileAtomically(`${archive}.json`, JSON.stringify(stamped));
   return stamped;
 }
-
-export const notCachedError = (what: string): AppError =>
-  bundleMissingError(`${what} is not in the cache, and --offline prevents downloading it`, {}, [
-    'Run "fams-ops bundle" once with network access.',
-  ]);
 
 export interface PackedBundle {
   readonly release: SoftwareSource['release'];
@@ -92,7 +86,7 @@ export async function obtainPacked(
 ): Promise<Bundle> {
   const cached = await findPacked(packed, cacheDir);
   if (cached !== undefined) return cached;
-  if (offline) throw notCachedError(what);
+  if (offline) throw notCachedError(what, { needsMaven: packed.source === 'maven' });
   const files = await withTempDirectory(cacheDir, download);
   detail?.('creating the archive');
   return storePacked(packed, files, cacheDir);

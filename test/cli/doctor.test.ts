@@ -68,6 +68,20 @@ it('reports a broken or missing Maven, and a proxy that Maven ignores', async ()
   expect((await doctor(proxy)).about('proxy')).toMatchObject({ status: 'ok' });
 });
 
+it('needs no Maven for a URL, and reports a local archive that does not exist', async () => {
+  const withBundle = (bundle: string): ReturnType<typeof doctor> => {
+    const inventory = { cluster: 'fams', hosts: ['127.0.0.1'], streaming: false, kafka: { bundle, sha256: 'a'.repeat(64) } };
+    mkdirSync(join(sandbox.dir, 'inventory'), { recursive: true });
+    writeFileSync(join(sandbox.dir, 'inventory/fams.yaml'), JSON.stringify(inventory));
+    return doctor({ PATH: '/nowhere', HTTPS_PROXY: 'http://127.0.0.1:1' });
+  };
+  const url = await withBundle('https://127.0.0.1:1/kafka.tgz');
+  expect([url.about('software'), url.about('proxy')]).toMatchObject([{ status: 'ok' }, { status: 'ok' }]);
+  const path = (await withBundle('absent.tgz')).about('software');
+  expect(path?.status).toBe('crit');
+  expect(path?.message).toContain('absent.tgz');
+});
+
 it('reports an encrypted key, an invalid inventory and an unwritable cache', { tags: ['ssh-keygen'] }, async () => {
   generateKey('secret');
   writeFileSync(join(sandbox.dir, 'cache'), '');

@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { NotCachedError } from '../../bundle/errors.js';
 import { detectMaven } from '../../bundle/maven/detect.js';
 import { JMX_EXPORTER } from '../../model/queries/metrics.js';
 import type { AppError } from '../../errors/app-error.js';
@@ -12,6 +13,11 @@ import { sum } from '../../util/collections.js';
 
 type MissingSoftware = ReadonlyMap<string, AppError>;
 
+const fromMaven = (missing: MissingSoftware): readonly string[] =>
+  [...missing].flatMap(([name, error]) => (error instanceof NotCachedError && error.needsMaven ? [name] : []));
+
+const DOWNLOAD_NOW = 'on first use; run "fams-ops bundle" to download now';
+
 export async function checkSoftwareAvailable(
   missing: MissingSoftware,
   downloads: readonly number[],
@@ -19,9 +25,11 @@ export async function checkSoftwareAvailable(
 ): Promise<DoctorFinding> {
   const base = { id: 'software', status: 'ok', fix: '' } as const;
   if (missing.size === 0) return { ...base, message: 'Kafka, Spark and the jobs are available locally; nothing to download' };
-  const broken = [...missing.values()].find(({ code }) => code === 'BUNDLE_REFUSED');
+  const broken = [...missing.values()].find((error) => !(error instanceof NotCachedError));
   if (broken !== undefined) return { ...base, status: 'crit', message: broken.message, fix: broken.todo.join(' ') };
-  const names = new Intl.ListFormat('en').format(missing.keys());
+  const list = new Intl.ListFormat('en');
+  const names = list.format(fromMaven(missing));
+  if (names === '') return { ...base, message: `fams-ops will download ${list.format(missing.keys())} ${DOWNLOAD_NOW}` };
   const maven = await detectMaven(signal);
   const megabytes = Math.ceil(sum(downloads) / 1e6);
   // The exporter has no bundle key in the inventory, so local archives cannot replace its download.
@@ -32,7 +40,7 @@ export async function checkSoftwareAvailable(
     case 'works':
       return {
         ...base,
-        message: `Maven ${maven.version} will download ${names} (about ${megabytes} MB) on first use; run "fams-ops bundle" to download now`,
+        message: `Maven ${maven.version} will download ${names} (about ${megabytes} MB) ${DOWNLOAD_NOW}`,
       };
     case 'absent':
       return {
@@ -58,7 +66,7 @@ export async function checkMavenProxy(env: NodeJS.ProcessEnv, missing: MissingSo
   const base = { id: 'proxy', status: 'ok', fix: '' } as const;
   const variable = PROXY_VARIABLES.find((name) => env[name] !== undefined && env[name] !== '');
   if (variable === undefined) return { ...base, message: 'no proxy is set' };
-  if (missing.size === 0) return { ...base, message: `${variable} is set; connections to hosts do not use it` };
+  if (fromMaven(missing).length === 0) return { ...base, message: `${variable} is set; connections to hosts do not use it` };
   const settings = await readFile(join(localHomeDir(env), '.m2', 'settings.xml'), 'utf8').catch(() => '');
   if (/<(?:proxy|mirror)>/.test(settings))
     return { ...base, message: `${variable} is set, and ~/.m2/settings.xml has a proxy or mirror for Maven` };

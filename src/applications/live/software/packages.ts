@@ -1,7 +1,7 @@
 // The Maven packages of a program. They are resolved together, so that each library has one version.
 import { z } from 'zod';
 import { withTempDirectory } from '../../../bundle/cache.js';
-import { bundleMissingError } from '../../../bundle/errors.js';
+import { bundleMissingError, NotCachedError } from '../../../bundle/errors.js';
 import { listPinnedReleases, readBundleLockFile, type PinnedJar } from '../../../bundle/lock.js';
 import type { Bundle, ObtainBundleOptions, SoftwareSource } from '../../../bundle/obtain.js';
 import { storePacked } from '../../../bundle/packed.js';
@@ -39,9 +39,7 @@ export async function obtainPackages(request: PackagesRequest, options: ObtainBu
   if (old !== undefined && isCurrent(old, request)) return obtainJars(old.jars, release, options);
   if (options.offline) {
     const problem = `The packages of ${release.name} ${old === undefined ? 'have no lock file' : 'differ from its lock file'}`;
-    throw bundleMissingError(`${problem}, and --offline prevents resolving them`, { file: lockFile }, [
-      'Run "fams-ops bundle" once with network access.',
-    ]);
+    throw new NotCachedError(`${problem}, and --offline prevents resolving them`, { needsMaven: true, where: { file: lockFile } });
   }
   const change = old?.spark === spark ? 'The packages have' : 'The version of Spark has';
   options.progress(

@@ -1,6 +1,6 @@
 // The Python packages of a program: resolved once for the hosts' Python, and from then on taken from the lock file.
 import { withTempDirectory } from '../../../bundle/cache.js';
-import { bundleMissingError } from '../../../bundle/errors.js';
+import { bundleMissingError, NotCachedError } from '../../../bundle/errors.js';
 import type { Bundle, ObtainBundleOptions, SoftwareSource } from '../../../bundle/obtain.js';
 import { obtainPacked, storePacked, type PackedBundle } from '../../../bundle/packed.js';
 import { saveLockFile } from '../../../bundle/project-lock.js';
@@ -66,9 +66,7 @@ async function resolveAndLock(
   const { file, spark, lockFile, hosts } = request;
   const state = old === undefined ? `${file} has no lock file` : `${file} has changed since its lock file was written`;
   if (options.offline)
-    throw bundleMissingError(`${state}, and --offline prevents resolving it`, { file: lockFile }, [
-      'Run "fams-ops bundle" once with network access.',
-    ]);
+    throw new NotCachedError(`${state}, and --offline prevents resolving it`, { needsMaven: false, where: { file: lockFile } });
   const target = old?.target ?? (await options.withHosts?.(hosts, (live) => targetOf(request, live)));
   if (target === undefined)
     throw bundleMissingError(`${state}, and the hosts' Python is unknown`, { file: lockFile }, ['Run "fams-ops bundle".']);

@@ -3,10 +3,10 @@ import { mkdtemp, rename, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
 import { AppError, errorMessageOf } from '../../../errors/app-error.js';
-import { describeArchive, notCachedError, packedSchema, readDescription } from '../../../bundle/packed.js';
+import { describeArchive, packedSchema, readDescription } from '../../../bundle/packed.js';
 import { shortHash, withTempDirectory } from '../../../bundle/cache.js';
 import { download, parseDownloadUrl, redactUrl } from '../../../bundle/download.js';
-import { bundleRefusedError } from '../../../bundle/errors.js';
+import { bundleRefusedError, notCachedError } from '../../../bundle/errors.js';
 import { hashFile, readStatFingerprint } from '../../../bundle/file-hash.js';
 import { bundleDigestOf } from '../../../bundle/identity.js';
 import type { Bundle, ObtainBundleOptions, SoftwareSource } from '../../../bundle/obtain.js';
@@ -47,7 +47,7 @@ export async function obtainPlugin(
   const source = kind === 'url' ? redactUrl(new URL(location)) : location;
   let cached = await readDescription(archive, cachedSchema);
   const canPack = !options.offline || plugin.sources.every((one) => one.kind === 'path');
-  if (cached === null && !canPack) throw notCachedError(source);
+  if (cached === null && !canPack) throw notCachedError(source, { needsMaven: plugin.sources.some((one) => one.kind === 'maven') });
   // The archives of a known plugin family list all their classes.
   const areListed = plugin.sources.every(({ packaging }) => packaging !== undefined);
   if (canPack && !areListed && cached?.unlisted === undefined) cached = null;
@@ -91,7 +91,7 @@ async function pin(source: PluginSource, lockDir: string, options: ObtainBundleO
   }
   const { fetchPlugin, lockPlugin } = await import('./maven.js');
   const lock = await lockPlugin(source, lockDir, options);
-  if (lock === null) throw notCachedError(location);
+  if (lock === null) throw notCachedError(location, { needsMaven: true });
   return {
     identity: JSON.stringify(lock.jars.map((jar) => [jar.file, jar.sha256])),
     files: async (dir) => (await fetchPlugin(location, lock, dir, options)).map((path) => ({ path, name: basename(path) })),
