@@ -1,7 +1,7 @@
 // Reads the committed versions of files from the local git.
 import { realpath, stat } from 'node:fs/promises';
 import { dirname, relative } from 'node:path';
-import { execa } from 'execa';
+import { execa, ExecaError } from 'execa';
 
 const GIT_TIMEOUT_MS = 20_000;
 /** A checkout that is this many edits ahead of the cluster counts as not having its inventory. */
@@ -28,10 +28,15 @@ export interface FileHistory {
   readonly behind: readonly string[];
 }
 
+/** Git cannot read the repository, for example because another user owns it. */
+interface GitFailure {
+  readonly failure: string;
+}
+
 async function git(cwd: string, args: readonly string[], input = ''): Promise<Buffer> {
   // A repository's own config can name programs for git to run. A partial clone must not wait for a password.
   const safe = ['-c', 'core.fsmonitor=', '-c', 'log.showSignature=false', '-c', 'log.follow=false', '--literal-pathspecs'];
-  const env = { GIT_TERMINAL_PROMPT: '0' };
+  const env = { GIT_TERMINAL_PROMPT: '0', LC_ALL: 'C' };
   const { stdout } = await execa('git', [...safe, ...args], {
     cwd,
     env,
@@ -46,10 +51,20 @@ async function git(cwd: string, args: readonly string[], input = ''): Promise<Bu
 
 /**
  * Follows renames of `path`. A commit that changes only `companion` counts too.
- * @returns null if the file is in no repository, or if git is missing or cannot read the repository
+ * @returns null if the file is in no repository with commits, or if git is missing
  */
-export const readFileHistory = (path: string, companion?: string): Promise<FileHistory | null> =>
-  historyOf(path, companion).catch(() => null);
+export const readFileHistory = (path: string, companion?: string): Promise<FileHistory | GitFailure | null> =>
+  historyOf(path, companion).catch(failureOf);
+
+/** Git has the same exit code for all fatal errors, so only its text tells them apart. */
+function failureOf(error: unknown): GitFailure | null {
+  if (!(error instanceof ExecaError)) return null;
+  if (error.timedOut) return { failure: `no answer within ${GIT_TIMEOUT_MS / 1000} s` };
+  if (error.isMaxBuffer) return { failure: `it exceeds ${MAX_BYTES >> 20} MiB` };
+  const stderr: unknown = error.stderr;
+  const [, failure] = /^fatal: (.*)/m.exec(stderr instanceof Uint8Array ? Buffer.from(stderr).toString() : '') ?? [];
+  return failure === undefined || /^not a git repository|^ambiguous argument 'HEAD'/i.test(failure) ? null : { failure };
+}
 
 async function historyOf(path: string, companion: string | undefined): Promise<FileHistory> {
   const file = await realpath(path);

@@ -27,6 +27,8 @@ export interface AppliedInventory {
 export interface InventoryOrigin {
   /** See `Checkout.id`. */
   readonly id: string;
+  /** Set if that checkout was stale, so its inventory may have undone the previous one by accident. */
+  readonly wasStale?: true;
   readonly git?: {
     readonly clone: string;
     readonly branch: string | null;

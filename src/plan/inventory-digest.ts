@@ -73,21 +73,32 @@ function tierSettingsOf(
 export interface InventoryVersion {
   readonly cluster: Cluster;
   readonly digest: string;
-  /** A short hash of each host, topic, user and other section, with which a change can be found again in a merged inventory. */
+  /** A short hash of each host, topic, user, topic of a user and other section, with which a change can be found again in a merged inventory. */
   parts(): readonly string[];
 }
 
 const PART_HASH_LENGTH = 8;
 
+const itemsOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [value]);
+
+/** Two branches often grant different topics to the same user. */
+function splitUser(user: unknown): readonly unknown[] {
+  if (!isObject(user)) return [user];
+  const { read, write, ...rest } = user;
+  const { name } = rest;
+  return [rest, ...itemsOf(read).map((topic) => ({ name, read: topic })), ...itemsOf(write).map((topic) => ({ name, write: topic }))];
+}
+
 export function inventoryVersionOf(...args: Parameters<typeof tierSettingsOf>): InventoryVersion {
   const settings = tierSettingsOf(...args);
-  const itemsOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [value]);
   return {
     cluster: args[1].cluster,
     digest: sha256(canonical(settings)),
     parts: () =>
       Object.entries(settings).flatMap(([key, value]) =>
-        itemsOf(value).map((item) => sha256(canonical({ [key]: item })).slice(0, PART_HASH_LENGTH)),
+        (key === 'users' ? itemsOf(value).flatMap(splitUser) : itemsOf(value)).map((item) =>
+          sha256(canonical({ [key]: item })).slice(0, PART_HASH_LENGTH),
+        ),
       ),
   };
 }

@@ -28,9 +28,11 @@ export interface Checkout {
   readonly id: string;
   /** Null if git does not track the inventory. */
   readonly git: GitCheckout | null;
+  /** Why git cannot read the repository. */
+  readonly gitFailure?: string;
 }
 
-export interface StaleInventory {
+export interface StaleInventory extends Pick<Checkout, 'gitFailure'> {
   readonly kind: 'stale';
   readonly by: AppliedInventory;
   /** Whether the git history has shown it. Otherwise the inventory equals a superseded one. */
@@ -47,9 +49,10 @@ export function standingOf(own: InventoryVersion, applied: readonly AppliedInven
   const latest = applied.at(-1);
   if (latest === undefined) return { kind: 'new' };
   if (latest.digest === own.digest) return { kind: 'applied' };
+  const { git, gitFailure } = checkout;
+  if (gitFailure !== undefined) return { kind: 'stale', by: latest, byHistory: false, base: own.cluster, gitFailure };
   if (hasApplied(checkout, latest.origin)) return { kind: 'new' };
   const superseded = new Set(applied.slice(0, -1).map(({ digest }) => digest));
-  const { git } = checkout;
   if (git !== null && (containsLatest(git, latest, superseded) || hasMergedLatest(git, latest, superseded))) return { kind: 'new' };
   // Every commit is invalid if git stores the file encrypted.
   const hasHistory = git !== null && !git.isShallow && git.commits.some((commit) => commit.version(latest.tier) !== null);
@@ -71,14 +74,15 @@ function hasApplied({ id, git }: Checkout, origin: InventoryOrigin | undefined):
  * Compares by content, because a squash merge or a rebase makes new commits. After a revert, the history of a stale branch also has the
  * last inventory, but as the commit from before the reverted change, which then follows it.
  */
-function containsLatest({ commits }: GitCheckout, { tier, digest, origin }: AppliedInventory, superseded: ReadonlySet<string>): boolean {
+function containsLatest({ commits }: GitCheckout, latest: AppliedInventory, superseded: ReadonlySet<string>): boolean {
+  const { tier, digest, origin } = latest;
   const then = origin?.git;
   if (then?.isCommitted === true && commits.some(({ id }) => id === then.commit)) return true;
   const at = commits.findIndex((commit) => commit.version(tier)?.digest === digest);
   const match = commits[at];
   if (match === undefined) return false;
   const earlier = then?.earlier ?? [];
-  if (!earlier.includes(match.id)) return !leadsToSuperseded(commits, at, tier, superseded);
+  if (!earlier.includes(match.id)) return !leadsToSuperseded(commits, at, latest, superseded);
   return !commits.slice(0, at).some((commit) => earlier.includes(commit.id) || superseded.has(digestOf(commit, tier)));
 }
 
@@ -93,10 +97,12 @@ function hasMergedLatest({ commits }: GitCheckout, latest: AppliedInventory, sup
   if (base === undefined) return false;
   const at = commits.slice(0, shared).findLastIndex(hasChangesSince(base, latest));
   const merge = commits[at];
-  if (merge === undefined || superseded.has(digestOf(merge, tier)) || leadsToSuperseded(commits, at, tier, superseded)) return false;
-  // A cherry-pick onto an old branch lacks the reverts since that branch was applied. There are none if the last inventory came right after it.
+  if (merge === undefined || superseded.has(digestOf(merge, tier)) || leadsToSuperseded(commits, at, latest, superseded)) return false;
+  // A cherry-pick onto an old branch lacks the reverts since that branch was applied.
   const onto = commits.slice(at, shared).find((commit) => superseded.has(digestOf(commit, tier)));
-  return onto === undefined || digestOf(onto, tier) === [...superseded].at(-1) || hasChangesSince(onto, latest)(merge);
+  if (onto === undefined || hasChangesSince(onto, latest)(merge)) return true;
+  // Of two branches that were applied in a row, the second has undone the first only because it was stale.
+  return origin?.wasStale === true && digestOf(onto, tier) === [...superseded].at(-1);
 }
 
 /** Matches no commit if the last inventory equals `base`, as after a revert: every branch from `base` would match. */
@@ -113,16 +119,18 @@ function hasChangesSince(base: InventoryCommit, { tier, origin }: AppliedInvento
 
 /**
  * Whether a superseded inventory follows the commit at this index, which then predates the last inventory instead of containing it. A return
- * to an older inventory of the same history does not count, because that is a deliberate revert.
+ * to an inventory that both checkouts have in their history does not count, because that is a deliberate revert.
  */
 function leadsToSuperseded(
   commits: readonly InventoryCommit[],
   at: number,
-  tier: DeploymentTier,
+  { tier, origin }: AppliedInventory,
   superseded: ReadonlySet<string>,
 ): boolean {
+  // Without the other checkout's commits, all older ones count as shared.
+  const shared = commits.slice(at).filter(({ id }) => origin?.git?.earlier?.includes(id) !== false);
   const later = commits.slice(0, at).map((commit) => digestOf(commit, tier));
-  return later.some((digest) => superseded.has(digest) && !commits.slice(at).some((commit) => digestOf(commit, tier) === digest));
+  return later.some((digest) => superseded.has(digest) && !shared.some((commit) => digestOf(commit, tier) === digest));
 }
 
 const digestOf = (commit: InventoryCommit, tier: DeploymentTier): string => commit.version(tier)?.digest ?? '';
@@ -144,15 +152,28 @@ function baseOf(
 /** Every command reads the record, and a host reports only small files. */
 const MAX_PARTS = 1500;
 
-export function originOf({ id, git }: Checkout, tier: DeploymentTier, own: InventoryVersion): InventoryOrigin {
+export function originOf(
+  { id, git }: Checkout,
+  tier: DeploymentTier,
+  own: InventoryVersion,
+  standing: InventoryStanding['kind'],
+): InventoryOrigin {
   if (git === null) return { id };
   const { clone, branch, commits, isShallow } = git;
   const other = commits.findIndex((commit) => commit.version(tier)?.digest !== own.digest);
   const earlier = (other === -1 ? [] : commits.slice(other)).map((commit) => commit.id);
   const parts = own.parts();
   const history = !isShallow && { earlier, ...(parts.length <= MAX_PARTS && { parts: parts.join(' ') }) };
-  return { id, git: { clone, branch, commit: commits[0].id, isCommitted: other !== 0, ...history } };
+  return {
+    id,
+    ...(standing === 'stale' && { wasStale: true }),
+    git: { clone, branch, commit: commits[0].id, isCommitted: other !== 0, ...history },
+  };
 }
 
-export const describeStale = ({ by: { by, at }, byHistory }: StaleInventory): string =>
-  `This inventory is an old one: ${by} applied a newer one on ${at.slice(0, 10)} at ${at.slice(11, 19)} UTC${byHistory ? ', which is not in your git history' : ''}. Update your checkout, unless you mean to go back.`;
+export function describeStale({ by: { by, at }, byHistory, gitFailure }: StaleInventory): string {
+  const when = `on ${at.slice(0, 10)} at ${at.slice(11, 19)} UTC`;
+  if (gitFailure !== undefined)
+    return `This inventory counts as an old one, because git cannot read its history (${gitFailure}). ${by} applied another one ${when}. Run "git log" in the checkout, and follow its advice.`;
+  return `This inventory is an old one: ${by} applied a newer one ${when}${byHistory ? ', which is not in your git history' : ''}. Update your checkout, unless you mean to go back.`;
+}

@@ -30,6 +30,7 @@ async function checkoutOf(resolved: ResolvedCluster, env: NodeJS.ProcessEnv): Pr
   // Loaded on demand, because it needs execa.
   const { readFileHistory } = await import('../hosts/git-history.js');
   const history = await readFileHistory(file, clientCa);
+  if (history !== null && 'failure' in history) return { id, git: null, gitFailure: history.failure };
   const [newest, ...older] = (history?.commits ?? []).filter(({ text }) => text !== null).map((one) => inventoryCommitOf(one, resolved));
   if (history === null || newest === undefined) return { id, git: null };
   const branch = CI_VARIABLES.some((name) => env[name] !== undefined) ? null : history.branch;

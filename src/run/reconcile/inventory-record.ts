@@ -86,7 +86,7 @@ export async function withInventoryRecorded<T>(
   const applied = appliedInventoriesOf(cluster, facts);
   const own = versionOf(tier, resolved);
   const { kind } = stale === undefined ? await readStanding(tier, observation, run) : ({ kind: 'stale' } as const);
-  const origin = originOf(await run.dependencies.readCheckout(resolved, run.options.env), tier, own);
+  const origin = originOf(await run.dependencies.readCheckout(resolved, run.options.env), tier, own, kind);
   const { user, machine } = await run.dependencies.holder(run.command);
   const entry = { tier, digest: own.digest, at: new Date(medianHostTime(facts)).toISOString(), by: `${user}@${machine}`, origin };
   const text = formatAppliedInventories(applied, kind === 'applied' ? (applied.findLast((one) => one.tier === tier) ?? entry) : entry);

@@ -22,7 +22,11 @@ type Branch = readonly [Commit, ...Commit[]];
 const versionOf = ({ acls, topics }: Inventory): InventoryVersion => ({
   cluster,
   digest: `${acls}/${topics}`,
-  parts: () => [`user-${acls}`, ...Array.from({ length: topics }, (_, i) => `topic-${i}`)],
+  parts: () => [
+    'user',
+    ...[1, 2].filter((bit) => (acls & bit) !== 0).map((bit) => `acl-${bit}`),
+    ...Array.from({ length: topics }, (_, i) => `topic-${i}`),
+  ],
 });
 
 /** @returns the history up to the first wrong standing, or nothing */
@@ -43,7 +47,8 @@ function findWrongStanding(seed: number): readonly string[] {
   };
   const apply = (inventory: Inventory, branch: Branch): void => {
     const own = versionOf(inventory);
-    const origin = originOf(cloneOf(branch), 'storage', own);
+    const checkout = cloneOf(branch);
+    const origin = originOf(checkout, 'storage', own, standingOf(own, applied, checkout).kind);
     applied = parseAppliedInventories(formatAppliedInventories(applied, { tier: 'storage', digest: own.digest, at: '', by: '', origin }));
     story.push(`${own.digest} is applied`);
   };

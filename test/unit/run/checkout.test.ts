@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { loadClientCas } from '../../../src/certificates/client-ca.js';
 import { loadInventory } from '../../../src/inventory/load.js';
 import { formatAppliedInventories, parseAppliedInventories, type AppliedInventory } from '../../../src/plan/applied-inventories.js';
@@ -53,7 +53,7 @@ async function read(dir: string, env: NodeJS.ProcessEnv = {}, file = 'fams.yaml'
 
 async function apply(dir: string, { isEarlierRelease = false, env = {} } = {}): Promise<void> {
   const { own, checkout } = await read(dir, env);
-  const origin = !isEarlierRelease && { origin: originOf(checkout, 'storage', own) };
+  const origin = !isEarlierRelease && { origin: originOf(checkout, 'storage', own, standingOf(own, applied, checkout).kind) };
   applied = parseAppliedInventories(formatAppliedInventories(applied, { tier: 'storage', digest: own.digest, at: '', by: dir, ...origin }));
 }
 
@@ -171,9 +171,9 @@ it('the merge of two branches that were applied one after the other is current',
   clone('feature');
   commit('main', 'a, b');
   await apply('main');
-  addTopic('feature');
+  commit('feature', 'a, c');
   await apply('feature');
-  addTopic('main');
+  commit('main', 'a, b, c');
   expect(await standing('main')).toBe('new');
 });
 
@@ -196,6 +196,23 @@ describe('a branch that is kept after its squash merge is stale', () => {
     commit('main', 'a');
     await apply('main');
     for (const dir of ['feature', 'main']) addTopic(dir);
+    await apply('main');
+    expect(await standing('feature')).toBe('stale, from a,b');
+  });
+
+  it('if it has made the same grant as the last change, but lacks its revocation', async () => {
+    for (const dir of ['feature', 'main']) commit(dir, 'a, b');
+    await apply('main');
+    commit('main', 'a, c');
+    await apply('main');
+    commit('feature', 'a, b, c');
+    expect(await standing('feature')).toBe('stale, from a,b');
+  });
+
+  it('although it had undone and redone its change before the merge was reverted', async () => {
+    for (const topics of ['a, b', 'a', 'a, b']) commit('feature', topics);
+    await apply('feature');
+    for (const topics of ['a, b', 'a']) commit('main', topics);
     await apply('main');
     expect(await standing('feature')).toBe('stale, from a,b');
   });
@@ -223,6 +240,27 @@ describe('a branch that is kept after its squash merge is stale', () => {
     await apply('main');
     expect(await standing('feature')).toBe('stale, from a,b,c');
   });
+});
+
+it("another user's checkout is stale until git trusts it", { tags: ['root'] }, async () => {
+  clone('job');
+  commit('job', 'a, b');
+  execFileSync('chown', ['-R', '65534', join(root, 'job')]);
+  vi.stubEnv('GIT_CONFIG_NOSYSTEM', '1');
+  vi.stubEnv('GIT_CONFIG_GLOBAL', join(root, 'gitconfig'));
+  expect((await read('job')).checkout.gitFailure).toContain('dubious ownership');
+  expect(await standing('job')).toBe('stale, from a,b');
+  git('.', 'config', '--global', '--add', 'safe.directory', join(root, 'job'));
+  expect(await standing('job')).toBe('new');
+});
+
+it('a damaged repository is stale, but not one without commits or a machine without git', async () => {
+  git('.', 'init', 'empty');
+  for (const dir of ['empty', 'main']) edit(dir, 'a, b');
+  appendFileSync(join(root, 'main/.git/config'), '[');
+  expect([await standing('main'), await standing('empty')]).toEqual(['stale, from a,b', 'new']);
+  vi.stubEnv('PATH', '/nowhere');
+  expect(await standing('main')).toBe('new');
 });
 
 it('without git, the file that was applied last may go back, and a copy may not', async () => {
