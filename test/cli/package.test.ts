@@ -147,7 +147,7 @@ describe('a clone in which the protocol schemas cannot be fetched', () => {
   const WARNING = 'this build cannot operate Kafka 4';
   let clone: string;
   beforeAll(() => {
-    clone = join(folder, 'clone');
+    clone = join(folder, 'my clone');
     // Node resolves links to modules, so the code that must see the clone as its root is copied.
     for (const name of ['package.json', 'scripts', 'dist']) cpSync(join(ROOT, name), join(clone, name), { recursive: true });
     for (const name of ['package-lock.json', 'tsconfig.json', 'node_modules', 'src', 'templates', 'jobs'])
@@ -182,7 +182,8 @@ describe('a clone in which the protocol schemas cannot be fetched', () => {
     expect(prepareFromGit('absent')).toMatchObject({ status: 0, stderr: expect.stringContaining(WARNING) as string });
   });
 
-  it('is built, with a warning', () => {
+  it('is built, with a warning, also in a path with a space', () => {
+    rmSync(join(clone, 'dist/.stamp-build'));
     expect(npm('failing', ['run', 'build'])).toMatchObject({ status: 0, stderr: expect.stringContaining(WARNING) as string });
   });
 
