@@ -1,6 +1,8 @@
 // Calculator failure scenarios. Each must produce a clear state and reason, have a remedy that works as printed, and keep the counts
 // correct.
+import { readFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
+import { parseDocument } from 'yaml';
 import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
 import { describeRun, LATE_BATCHES } from '../support/bed/fams.js';
 import { BASE } from '../support/faults/faults.js';
@@ -50,6 +52,13 @@ describeGenerations('faults', options, ({ bed, generation, fams, faults, stream 
       const topics = await faults.topics(1, '--list');
       return !topics.includes(TOPIC) || topics;
     });
+    const inventory = await readFile(fams.inventory, 'utf8');
+    const undeclared = parseDocument(inventory);
+    undeclared.set('topics', []);
+    for (const path of [['streaming'], ['hosts', 0, 'roles']]) undeclared.deleteIn(path);
+    await fams.writeText(undeclared.toString());
+    expect((await fams.run('launch')).error.todo[0]).toContain(`Add { name: ${TOPIC} } to topics`);
+    await fams.writeText(inventory);
     const outcome = await fams.run('launch');
     expect([outcome.code, outcome.error.code, outcome.error.what], describeRun(outcome)).toEqual([
       1,

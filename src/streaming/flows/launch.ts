@@ -103,12 +103,20 @@ function requireKafkaReady({ metadata, resolved }: ClusterObservation): void {
     throw new AppError('NOT_READY', 'Cannot launch because Kafka is not available: no broker is registered.', { todo: PROVISION_FIRST });
   const { producer, calculator } = resolved.cluster.streaming;
   const has = (job: 'producer' | 'calculator'): boolean => resolved.cluster.hosts.some(({ roles }) => roles.includes(job));
+  const declared = resolved.cluster.topics.map(({ name }) => name);
   const needed = [
     ...(has('producer') ? [producer.topic] : []),
     ...(has('calculator') ? [calculator.topic, calculator.output] : []),
-    ...resolved.cluster.topics.map(({ name }) => name),
+    ...declared,
   ];
   const missing = [...new Set(needed)].filter((name) => !topics.some((topic) => topic.name === name));
-  if (missing.length > 0)
-    throw new AppError('NOT_READY', `Missing topics: ${missing.join(', ')}. Nothing was changed.`, { todo: PROVISION_FIRST });
+  if (missing.length === 0) return;
+  const undeclared = missing.filter((name) => !declared.includes(name));
+  const declareFirst = [
+    `Add ${undeclared.map((name) => `{ name: ${name} }`).join(' and ')} to topics in the inventory, then run "fams-ops provision".`,
+    'If you do not want the example jobs, set streaming: false.',
+  ];
+  throw new AppError('NOT_READY', `Missing topics: ${missing.join(', ')}. Nothing was changed.`, {
+    todo: undeclared.length > 0 ? declareFirst : PROVISION_FIRST,
+  });
 }
