@@ -3,7 +3,7 @@ import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { fileURLToPath } from 'node:url';
 import { AppError, errorMessageOf, hasErrorCode } from '../errors/app-error.js';
-import { combineAbortSignals } from '../util/signals.js';
+import { combineAbortSignals, whenAborted } from '../util/signals.js';
 import { MAX_UNPACKED_BYTES } from './archive/entry-rules.js';
 import { toInterruptedIfAborted, bundleMissingError } from './errors.js';
 
@@ -74,6 +74,8 @@ async function downloadOnce(url: URL, to: string, options: DownloadOptions): Pro
     // Many proxies allow a tunnel only to port 443, so plain HTTP goes without one.
     dispatcher = new EnvHttpProxyAgent({ proxyTunnel: false, httpProxy: proxyUrlIn('http_proxy'), httpsProxy: proxyUrlIn('https_proxy') });
     stopped.throwIfAborted();
+    // A request ignores its signal until it has a connection.
+    whenAborted(stopped, () => void dispatcher?.destroy());
     const { statusCode, statusText, headers, body } = await request(url, {
       dispatcher: dispatcher.compose(interceptors.redirect({ maxRedirections: MAX_REDIRECTS })),
       signal: stopped,

@@ -11,14 +11,19 @@ import { kafkaProduct } from '../../../src/bundle/products/kafka.js';
 import { BYTES, EXPECTED, scratch, TOP } from './archives.js';
 import { failure, obtain } from './obtain-helpers.js';
 
-/** Starts a loopback HTTP server that records the requested URLs and refuses tunnels. */
-async function serve(listener: RequestListener): Promise<{ readonly url: string; readonly asked: string[] }> {
+/** Starts a loopback HTTP server that records the requested URLs. */
+async function serve(listener: RequestListener, tunnelResponse = ''): Promise<{ readonly url: string; readonly asked: string[] }> {
   const requests: string[] = [];
   const server = createServer((request, response) => {
     requests.push(request.url ?? '');
     listener(request, response);
   });
-  server.on('connect', (_, socket) => socket.end('HTTP/1.1 407 Proxy Authentication Required\r\n\r\n'));
+  server.on('connect', (_, socket) =>
+    socket
+      .on('error', () => undefined)
+      .resume()
+      .write(tunnelResponse),
+  );
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   onTestFinished(() => {
     server.closeAllConnections();
@@ -132,8 +137,30 @@ describe('a URL', () => {
 
   it('fails with the status of a proxy that refuses the tunnel', async () => {
     vi.stubEnv('no_proxy', '');
-    vi.stubEnv('https_proxy', (await serve((_, response) => response.end())).url);
+    vi.stubEnv('https_proxy', (await serve((_, response) => response.end(), 'HTTP/1.1 407 Proxy Authentication Required\r\n\r\n')).url);
     expect((await failure(obtain('https://127.0.0.1:1024/kafka.tgz', scratch()))).message).toMatch(/Proxy.*407/);
+  });
+
+  it('follows a redirect to another host through the proxy', async () => {
+    const hosts: unknown[] = [];
+    const proxy = await serve(({ headers }, response) => {
+      if (hosts.push(headers.host) === 1) response.writeHead(302, { location: 'http://127.0.0.2:1024/b' }).end();
+      else if (hosts.length === 2) response.writeHead(302, { location: 'c' }).end();
+      else response.end(BYTES);
+    });
+    vi.stubEnv('no_proxy', '');
+    vi.stubEnv('http_proxy', proxy.url);
+    await obtain('http://127.0.0.1:1024/a', scratch());
+    expect(proxy.asked).toEqual(['http://127.0.0.1:1024/a', 'http://127.0.0.2:1024/b', 'http://127.0.0.2:1024/c']);
+    expect(hosts).toEqual(['127.0.0.1:1024', '127.0.0.2:1024', '127.0.0.2:1024']);
+  });
+
+  it('times out if the proxy never opens the tunnel', async () => {
+    vi.stubEnv('no_proxy', '');
+    vi.stubEnv('https_proxy', (await serve((_, response) => response.end())).url);
+    const options = { progress: () => undefined, key: 'kafka.bundle', idleTimeoutMs: 400 };
+    const { message } = await failure(download(new URL('https://127.0.0.1:1024/a'), join(scratch(), 'a'), options));
+    expect(message).toContain('no data for 0.4 s');
   });
 
   it('follows redirects, and keeps the bytes of an archive with Content-Encoding: gzip', async () => {
