@@ -11,6 +11,8 @@ const ID_LENGTH = 12;
 
 export interface FileCommit {
   readonly id: string;
+  /** Epoch milliseconds. */
+  readonly committedAt: number;
   /** Null if the commit lacks the file. */
   readonly text: string | null;
   readonly companionText: string | null;
@@ -77,16 +79,18 @@ async function historyOf(path: string, companion: string | undefined): Promise<F
   const followed = String(await git(top, ['log', '--follow', limit, '--name-only', '-z', '--format=', 'HEAD', '--', name]));
   const names = [...new Set([name, ...followed.split('\0').filter((one) => one !== '' && !one.includes('\n'))])];
   const paths = [...names, ...companions];
-  const list = async (...revisions: readonly string[]): Promise<readonly string[]> =>
-    String(await git(top, ['rev-list', '--full-history', '--date-order', limit, ...revisions, '--', ...paths])).match(/\w+/g) ?? [];
-  const ids = await list('HEAD');
-  const behind = (await list('--remotes', '^HEAD')).map((id) => id.slice(0, ID_LENGTH));
-  const objects = ids.flatMap((id) => paths.map((one) => `${id}:${one}\n`));
+  const list = async (...revisions: readonly string[]): Promise<readonly Pick<FileCommit, 'id' | 'committedAt'>[]> => {
+    const output = await git(top, ['rev-list', '--timestamp', '--full-history', '--date-order', limit, ...revisions, '--', ...paths]);
+    return [...String(output).matchAll(/(\d+) (\w+)/g)].map(([, seconds, id = '']) => ({ id, committedAt: Number(seconds) * 1000 }));
+  };
+  const listed = await list('HEAD');
+  const behind = (await list('--remotes', '^HEAD')).map(({ id }) => id.slice(0, ID_LENGTH));
+  const objects = listed.flatMap(({ id }) => paths.map((one) => `${id}:${one}\n`));
   const texts = parseBatchOutput(await git(top, ['cat-file', '--batch'], objects.join('')));
-  const commits = ids.map((id, i): FileCommit => {
+  const commits = listed.map(({ id, committedAt }, i): FileCommit => {
     const own = texts.slice(i * paths.length, (i + 1) * paths.length);
     const text = own.slice(0, names.length).find((one) => one !== null) ?? null;
-    return { id: id.slice(0, ID_LENGTH), text, companionText: own[names.length] ?? null };
+    return { id: id.slice(0, ID_LENGTH), committedAt, text, companionText: own[names.length] ?? null };
   });
   const { ino, birthtimeMs } = await stat(gitDir);
   return {

@@ -73,7 +73,7 @@ function tierSettingsOf(
 export interface InventoryVersion {
   readonly cluster: Cluster;
   readonly digest: string;
-  /** A short hash of each host, topic, user, topic of a user and other section, with which a change can be found again in a merged inventory. */
+  /** A short hash of each host, topic, user, topic ACL and other section, to find a change again in a merged inventory. */
   parts(): readonly string[];
 }
 

@@ -7,6 +7,8 @@ import type { InventoryVersion } from './inventory-digest.js';
 export interface InventoryCommit {
   /** Abbreviated. */
   readonly id: string;
+  /** Epoch milliseconds. */
+  readonly committedAt: number;
   /** Parses the inventory of this commit; null if it is invalid. */
   version(tier: DeploymentTier): InventoryVersion | null;
 }
@@ -124,9 +126,11 @@ function hasChangesSince(base: InventoryCommit, { tier, origin }: AppliedInvento
 function leadsToSuperseded(
   commits: readonly InventoryCommit[],
   at: number,
-  { tier, origin }: AppliedInventory,
+  { tier, origin, at: appliedAt }: AppliedInventory,
   superseded: ReadonlySet<string>,
 ): boolean {
+  // A squash merge with a partial revert after it has the same contents as a kept branch, but is younger than the run.
+  if ((commits[at]?.committedAt ?? 0) > Date.parse(appliedAt)) return false;
   // Without the other checkout's commits, all older ones count as shared.
   const shared = commits.slice(at).filter(({ id }) => origin?.git?.earlier?.includes(id) !== false);
   const later = commits.slice(0, at).map((commit) => digestOf(commit, tier));

@@ -37,10 +37,14 @@ async function checkoutOf(resolved: ResolvedCluster, env: NodeJS.ProcessEnv): Pr
   return { id, git: { clone: history.clone, branch, isShallow: history.isShallow, behind: history.behind, commits: [newest, ...older] } };
 }
 
-function inventoryCommitOf({ id, text, companionText }: FileCommit, { cluster: current, trust }: ResolvedCluster): InventoryCommit {
+function inventoryCommitOf(
+  { id, committedAt, text, companionText }: FileCommit,
+  { cluster: current, trust }: ResolvedCluster,
+): InventoryCommit {
   let parsed: Cluster | null | undefined;
   return {
     id,
+    committedAt,
     version(tier) {
       if (parsed === undefined) parsed = tryParse(text ?? '', current.file);
       if (parsed === null) return null;

@@ -172,7 +172,7 @@ describe('checkouts', () => {
     const cluster = clusterOf(inventory);
     const version = inventoryVersionOf('storage', resolveClusterFromInventory(cluster));
     commits += 1;
-    return { id: `commit ${commits}`, inventory, version: () => version };
+    return { id: `commit ${commits}`, committedAt: 0, inventory, version: () => version };
   }
   const checkoutOf = (id: string, branch: Branch): Checkout => ({
     id,

@@ -34,8 +34,14 @@ function findWrongStanding(seed: number): readonly string[] {
   const random = new Random(seed);
   const story = [`seed ${seed}`];
   let applied: readonly AppliedInventory[] = [];
+  // Also the clock.
   let ids = 0;
-  const commitOf = (inventory: Inventory): Commit => ({ ...inventory, id: String(ids++), version: () => versionOf(inventory) });
+  const commitOf = (inventory: Inventory): Commit => ({
+    ...inventory,
+    committedAt: ids,
+    id: String(ids++),
+    version: () => versionOf(inventory),
+  });
   const cloneOf = (commits: Branch): Checkout => ({
     id: String(ids++),
     git: { clone: 'clone', branch: 'main', isShallow: false, behind: [], commits },
@@ -49,7 +55,9 @@ function findWrongStanding(seed: number): readonly string[] {
     const own = versionOf(inventory);
     const checkout = cloneOf(branch);
     const origin = originOf(checkout, 'storage', own, standingOf(own, applied, checkout).kind);
-    applied = parseAppliedInventories(formatAppliedInventories(applied, { tier: 'storage', digest: own.digest, at: '', by: '', origin }));
+    applied = parseAppliedInventories(
+      formatAppliedInventories(applied, { tier: 'storage', digest: own.digest, at: new Date(ids++).toISOString(), by: '', origin }),
+    );
     story.push(`${own.digest} is applied`);
   };
 

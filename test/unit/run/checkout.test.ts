@@ -17,10 +17,14 @@ import { CompanyCa } from '../../support/fixtures/company-ca.js';
 
 let root = '';
 let applied: readonly AppliedInventory[] = [];
+let minutes = 0;
+
+const nextTime = (): string => new Date(Date.UTC(2027, 0, 1, 0, minutes++)).toISOString();
 
 const git = (dir: string, ...args: readonly string[]): void =>
   void execFileSync('git', ['-C', join(root, dir), '-c', 'user.name=test', '-c', 'user.email=test@example.invalid', ...args], {
     stdio: 'pipe',
+    env: { ...process.env, GIT_COMMITTER_DATE: nextTime() },
   });
 
 function edit(dir: string, topics: string, rest = '', file = 'fams.yaml'): void {
@@ -31,12 +35,12 @@ function edit(dir: string, topics: string, rest = '', file = 'fams.yaml'): void 
 function commit(dir: string, ...change: [string, string?, string?]): void {
   edit(dir, ...change);
   git(dir, 'add', '.');
-  git(dir, 'commit', '--allow-empty', '-m', `${change[0]} in ${dir}`);
+  git(dir, 'commit', '--allow-empty', '-m', change[0]);
 }
 
 function addTopic(dir: string): void {
   appendFileSync(join(root, dir, 'fams.yaml'), 'topics: [{ name: ledger }]\n');
-  git(dir, 'commit', '--all', '-m', `topic in ${dir}`);
+  git(dir, 'commit', '--all', '-m', 'topic');
 }
 
 const clone = (dir: string, ...flags: readonly string[]): void => git('.', 'clone', ...flags, `file://${join(root, 'main')}`, dir);
@@ -54,7 +58,9 @@ async function read(dir: string, env: NodeJS.ProcessEnv = {}, file = 'fams.yaml'
 async function apply(dir: string, { isEarlierRelease = false, env = {} } = {}): Promise<void> {
   const { own, checkout } = await read(dir, env);
   const origin = !isEarlierRelease && { origin: originOf(checkout, 'storage', own, standingOf(own, applied, checkout).kind) };
-  applied = parseAppliedInventories(formatAppliedInventories(applied, { tier: 'storage', digest: own.digest, at: '', by: dir, ...origin }));
+  applied = parseAppliedInventories(
+    formatAppliedInventories(applied, { tier: 'storage', digest: own.digest, at: nextTime(), by: dir, ...origin }),
+  );
 }
 
 async function standing(...where: Parameters<typeof read>): Promise<string> {
@@ -174,6 +180,24 @@ it('the merge of two branches that were applied one after the other is current',
   commit('feature', 'a, c');
   await apply('feature');
   commit('main', 'a, b, c');
+  expect(await standing('main')).toBe('new');
+});
+
+it('after a squash merge, a return to an inventory that the branch had applied is deliberate', async () => {
+  clone('feature');
+  for (const topics of ['a, b', 'a, b, c']) {
+    commit('feature', topics);
+    await apply('feature');
+  }
+  for (const topics of ['a, b, c', 'a, b']) commit('main', topics);
+  expect(await standing('main')).toBe('new');
+});
+
+it('a cherry-pick onto another grant for the same user is current', async () => {
+  clone('feature');
+  commit('feature', 'a, b');
+  await apply('feature');
+  for (const topics of ['a, c', 'a, b, c']) commit('main', topics);
   expect(await standing('main')).toBe('new');
 });
 
