@@ -2,81 +2,13 @@
 // @module-tag openssl
 // The standing of real git checkouts, and the access that a stale one would give back.
 import { execFileSync } from 'node:child_process';
-import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { loadClientCas } from '../../../src/certificates/client-ca.js';
-import { loadInventory } from '../../../src/inventory/load.js';
-import { formatAppliedInventories, parseAppliedInventories, type AppliedInventory } from '../../../src/plan/applied-inventories.js';
-import { inventoryVersionOf } from '../../../src/plan/inventory-digest.js';
-import { originOf, standingOf } from '../../../src/plan/inventory-standing.js';
-import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
-import { readCheckout } from '../../../src/run/checkout.js';
+import { describe, expect, it, vi } from 'vitest';
 import { CompanyCa } from '../../support/fixtures/company-ca.js';
+import { apply, clone, commit, edit, git, read, root, standing, useRepository } from './checkouts.js';
 
-let root = '';
-let applied: readonly AppliedInventory[] = [];
-let minutes = 0;
-
-const nextTime = (): string => new Date(Date.UTC(2027, 0, 1, 0, minutes++)).toISOString();
-
-const git = (dir: string, ...args: readonly string[]): void =>
-  void execFileSync('git', ['-C', join(root, dir), '-c', 'user.name=test', '-c', 'user.email=test@example.invalid', ...args], {
-    stdio: 'pipe',
-    env: { ...process.env, GIT_COMMITTER_DATE: nextTime() },
-  });
-
-function edit(dir: string, topics: string, rest = '', file = 'fams.yaml'): void {
-  const text = `cluster: fams\nhosts: [10.0.0.1]\nssh: { user: fams }\nkafka: { version: 4.4.0 }\nusers: [{ name: shop, read: [${topics}]${rest} }]\n`;
-  writeFileSync(join(root, dir, file), rest === '' ? text : `${text}tls: { clientCa: cas.pem }\n`);
-}
-
-function commit(dir: string, ...change: [string, string?, string?]): void {
-  edit(dir, ...change);
-  git(dir, 'add', '.');
-  git(dir, 'commit', '--allow-empty', '-m', change[0]);
-}
-
-function addTopic(dir: string): void {
-  appendFileSync(join(root, dir, 'fams.yaml'), 'topics: [{ name: ledger }]\n');
-  git(dir, 'commit', '--all', '-m', 'topic');
-}
-
-const clone = (dir: string, ...flags: readonly string[]): void => git('.', 'clone', ...flags, `file://${join(root, 'main')}`, dir);
-
-async function read(dir: string, env: NodeJS.ProcessEnv = {}, file = 'fams.yaml') {
-  const { cluster } = await loadInventory(join(root, dir, file));
-  const resolved = resolveClusterFromInventory(cluster);
-  const cas = cluster.clientCa === undefined ? undefined : await loadClientCas(cluster.clientCa, '', Date.now());
-  return {
-    own: inventoryVersionOf('storage', resolved, typeof cas === 'string' ? cas : undefined),
-    checkout: await readCheckout(resolved, env),
-  };
-}
-
-async function apply(dir: string, { isEarlierRelease = false, env = {} } = {}): Promise<void> {
-  const { own, checkout } = await read(dir, env);
-  const origin = !isEarlierRelease && { origin: originOf(checkout, 'storage', own, standingOf(own, applied, checkout).kind) };
-  applied = parseAppliedInventories(
-    formatAppliedInventories(applied, { tier: 'storage', digest: own.digest, at: nextTime(), by: dir, ...origin }),
-  );
-}
-
-async function standing(...where: Parameters<typeof read>): Promise<string> {
-  const { own, checkout } = await read(...where);
-  const found = standingOf(own, applied, checkout);
-  return found.kind === 'stale' ? `stale, from ${found.base.users[0]?.read.join() ?? ''}` : found.kind;
-}
-
-beforeEach(async () => {
-  root = mkdtempSync(join(tmpdir(), 'fams-checkout-'));
-  applied = [];
-  git('.', 'init', '--initial-branch=main', 'main');
-  commit('main', 'a');
-  await apply('main');
-});
-afterEach(() => rmSync(root, { recursive: true }));
+useRepository();
 
 describe.each([false, true])('with entries of 0.8.0: %s', (isEarlierRelease) => {
   const change = async (topics: string): Promise<void> => {
@@ -158,112 +90,6 @@ it('a branch that was reset to before a pushed commit is stale', async () => {
   await apply('runner');
   git('runner', 'checkout', '--force', '-B', 'main', 'HEAD~');
   expect(await standing('runner')).toBe('stale, from a');
-});
-
-it('a squash merge onto another change has the last inventory, but that change alone has not', async () => {
-  clone('feature');
-  commit('feature', 'a, b');
-  await apply('feature');
-  addTopic('main');
-  expect(await standing('main')).toBe('stale, from a');
-  edit('main', 'a, b');
-  addTopic('main');
-  expect(await standing('main')).toBe('new');
-  commit('main', 'a');
-  expect(await standing('main')).toBe('new');
-});
-
-it('the merge of two branches that were applied one after the other is current', async () => {
-  clone('feature');
-  commit('main', 'a, b');
-  await apply('main');
-  commit('feature', 'a, c');
-  await apply('feature');
-  commit('main', 'a, b, c');
-  expect(await standing('main')).toBe('new');
-});
-
-it('after a squash merge, a return to an inventory that the branch had applied is deliberate', async () => {
-  clone('feature');
-  for (const topics of ['a, b', 'a, b, c']) {
-    commit('feature', topics);
-    await apply('feature');
-  }
-  for (const topics of ['a, b, c', 'a, b']) commit('main', topics);
-  expect(await standing('main')).toBe('new');
-});
-
-it('a cherry-pick onto another grant for the same user is current', async () => {
-  clone('feature');
-  commit('feature', 'a, b');
-  await apply('feature');
-  for (const topics of ['a, c', 'a, b, c']) commit('main', topics);
-  expect(await standing('main')).toBe('new');
-});
-
-describe('a branch that is kept after its squash merge is stale', () => {
-  beforeEach(() => clone('feature'));
-
-  it('once the merge has been reverted', async () => {
-    for (const dir of ['feature', 'main']) commit(dir, 'a, b');
-    await apply('main');
-    commit('main', 'a');
-    await apply('main');
-    expect(await standing('feature')).toBe('stale, from a,b');
-    addTopic('feature');
-    expect(await standing('feature')).toBe('stale, from a,b');
-  });
-
-  it('if it has cherry-picked the last change, but not the revert before it', async () => {
-    for (const dir of ['feature', 'main']) commit(dir, 'a, b');
-    await apply('main');
-    commit('main', 'a');
-    await apply('main');
-    for (const dir of ['feature', 'main']) addTopic(dir);
-    await apply('main');
-    expect(await standing('feature')).toBe('stale, from a,b');
-  });
-
-  it('if it has made the same grant as the last change, but lacks its revocation', async () => {
-    for (const dir of ['feature', 'main']) commit(dir, 'a, b');
-    await apply('main');
-    commit('main', 'a, c');
-    await apply('main');
-    commit('feature', 'a, b, c');
-    expect(await standing('feature')).toBe('stale, from a,b');
-  });
-
-  it('although it had undone and redone its change before the merge was reverted', async () => {
-    for (const topics of ['a, b', 'a', 'a, b']) commit('feature', topics);
-    await apply('feature');
-    for (const topics of ['a, b', 'a']) commit('main', topics);
-    await apply('main');
-    expect(await standing('feature')).toBe('stale, from a,b');
-  });
-
-  it('once a part of the merge has been reverted', async () => {
-    for (const dir of ['feature', 'main']) {
-      edit(dir, 'a, b');
-      addTopic(dir);
-    }
-    await apply('main');
-    edit('main', 'a');
-    addTopic('main');
-    await apply('main');
-    expect(await standing('feature')).toBe('stale, from a,b');
-    edit('feature', 'a, b, c');
-    addTopic('feature');
-    expect(await standing('feature')).toBe('stale, from a,b');
-  });
-
-  it('although the last inventory equals one of its earlier commits', async () => {
-    commit('feature', 'a, b');
-    for (const dir of ['feature', 'main']) commit(dir, 'a, b, c');
-    await apply('main');
-    commit('main', 'a, b');
-    await apply('main');
-    expect(await standing('feature')).toBe('stale, from a,b,c');
-  });
 });
 
 it("another user's checkout is stale until git trusts it", { tags: ['root'] }, async () => {
