@@ -1,9 +1,11 @@
 package fams.application;
 
 import fams.streaming.SparkListenerBase;
+import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.spark.SparkEnv;
 import org.apache.spark.scheduler.JobSucceeded$;
 import org.apache.spark.scheduler.SparkListenerApplicationStart;
 import org.apache.spark.scheduler.SparkListenerExecutorAdded;
@@ -15,7 +17,7 @@ import org.apache.spark.scheduler.SparkListenerJobStart;
 public final class JobWatch extends SparkListenerBase {
   /** Time after the first job in which a query may still start, or the first batches fail. */
   private static final long SETTLE_MS = 15_000;
-  /** A DStream with a long batch interval runs no job for a while. */
+  /** A long first job, a DStream with a long batch interval and a program without Spark count as running after this time. */
   private static final long SILENCE_MS = 90_000;
   private static final long PROVEN_MS = 60_000;
   private static final AtomicInteger SUCCEEDED = new AtomicInteger();
@@ -24,6 +26,8 @@ public final class JobWatch extends SparkListenerBase {
   private static volatile boolean hasLostExecutor;
   private static volatile long firstSuccessMs;
   private static volatile boolean hasContext;
+  private static volatile boolean expectsContext;
+  private static volatile boolean hasStartedJob;
   private static volatile String appId;
 
   @Override
@@ -35,6 +39,10 @@ public final class JobWatch extends SparkListenerBase {
   /** Null until Spark has started. */
   static String appId() {
     return appId;
+  }
+
+  static void expectContext() {
+    expectsContext = true;
   }
 
   static boolean hasContext() {
@@ -58,6 +66,7 @@ public final class JobWatch extends SparkListenerBase {
 
   @Override
   public void onJobStart(SparkListenerJobStart start) {
+    hasStartedJob = true;
     ACTIVE_JOBS.incrementAndGet();
   }
 
@@ -68,8 +77,28 @@ public final class JobWatch extends SparkListenerBase {
   }
 
   static Workload.Phase phase() {
-    long sinceSuccessMs = firstSuccessMs == 0 ? 0 : Launcher.workingMs() - firstSuccessMs;
+    return phaseAt(Launcher.workingMs());
+  }
+
+  static Workload.Phase phaseAt(long workingMs) {
+    long sinceSuccessMs = firstSuccessMs == 0 ? 0 : workingMs - firstSuccessMs;
     if (sinceSuccessMs >= PROVEN_MS && SUCCEEDED.get() > 1) return Workload.Phase.PROVEN;
-    return sinceSuccessMs >= SETTLE_MS || Launcher.workingMs() >= SILENCE_MS ? Workload.Phase.READY : Workload.Phase.STARTING;
+    return sinceSuccessMs >= SETTLE_MS || workingMs >= SILENCE_MS && !awaitsFirstWork() ? Workload.Phase.READY : Workload.Phase.STARTING;
+  }
+
+  private static boolean awaitsFirstWork() {
+    return (hasContext || expectsContext) && !hasStartedJob && !hasStartedDStream() && !isReplaced();
+  }
+
+  /** Spark 1.3.1 has neither an event nor an accessor for a started StreamingContext. */
+  private static boolean hasStartedDStream() {
+    Thread[] threads = new Thread[2 * Thread.activeCount()];
+    return Arrays.stream(threads, 0, Thread.enumerate(threads)).anyMatch(thread -> thread.getName().equals("RecurringTimer - JobGenerator"));
+  }
+
+  /** A program that sets spark.extraListeners in its code runs its jobs unseen. */
+  private static boolean isReplaced() {
+    SparkEnv env = SparkEnv.get();
+    return env != null && !env.conf().get("spark.extraListeners", "").contains(JobWatch.class.getName());
   }
 }
