@@ -2,6 +2,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { crawlSparkUis, expectMasked, expectOnlyExecutorLogs, SECRET, SECRET_WORD } from '../support/applications/spark-uis.js';
 import {
   expectExactTotals,
   sendOrders,
@@ -16,8 +17,28 @@ import { addressOf } from '../support/bed/bed.js';
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 import { isMinioAvailable, S3, startMinio } from '../support/clients/minio.js';
 
+/** Puts its secrets into the executors' command, a job description, a plan, a thread's name, a task's output and its exception. */
+const CARELESS = `
+import contextlib, os, sys
+from pyspark.sql import SparkSession, functions as F
+
+def leak():
+    key = os.environ["API_KEY"]
+    keys = " ".join([key] + [value for name, value in os.environ.items() if name.startswith("FAMS_OPS_S3_")])
+    option = "-Dlaunched=" + key.replace('"', '\\\\"')
+    spark = SparkSession.builder.config("spark.executor.extraJavaOptions", f'"{option}"').getOrCreate()
+    spark.sparkContext.setJobDescription("described=" + keys)
+    spark._jvm.Thread.currentThread().setName("named=" + keys)
+    spark.range(1).select(F.lit("planned=" + keys)).collect()
+    def task(_):
+        print("printed=" + os.environ["API_KEY"], keys, file=sys.stderr, flush=True)
+        raise ValueError("thrown=" + keys)
+    with contextlib.suppress(Exception):
+        spark.sparkContext.parallelize([1], 1).foreach(task)
+`;
+
 /** The function runs on an executor, and needs a module of the script. */
-const SCRIPT = TOTALS_SCRIPT.replace('spark =', 'from keys import same\nspark =').replace(
+const SCRIPT = TOTALS_SCRIPT.replace('spark =', 'from keys import same\nfrom careless import leak\nleak()\nspark =').replace(
   'groupBy("key")',
   'groupBy(F.udf(same, "binary")("key").alias("key"))',
 );
@@ -41,7 +62,7 @@ for (const [title, storage] of Object.entries(STORAGES)) {
       streaming: {},
       hosts: hostsWith(['spark-worker'], [['controller', 'kafka', 'spark-master'], []]),
       spark: { workerCores: 1, storage },
-      applications: [{ ...TOTALS, host: addressOf(2), cores: 1 }],
+      applications: [{ ...TOTALS, host: addressOf(2), cores: 1, secretsEnv: { API_KEY: 'SHOP_KEY' } }],
     },
   };
 
@@ -51,7 +72,8 @@ for (const [title, storage] of Object.entries(STORAGES)) {
 
     it('runs its functions on the executors', async () => {
       if (isS3) mkdirSync(join(await startMinio(bed), 'spark'), { recursive: true });
-      fams.env = { S3_ACCESS_KEY: S3.accessKey, S3_SECRET_KEY: S3.secretKey };
+      fams.env = { S3_ACCESS_KEY: S3.accessKey, S3_SECRET_KEY: S3.secretKey, SHOP_KEY: SECRET };
+      writeBesideInventory(fams, 'jobs/careless.py', CARELESS);
       writeBesideInventory(fams, TOTALS.file, SCRIPT);
       writeBesideInventory(fams, 'jobs/keys.py', 'def same(key):\n    return key\n');
       await fams.bundle();
@@ -59,6 +81,21 @@ for (const [title, storage] of Object.entries(STORAGES)) {
       await fams.succeed('launch');
       await expectExactTotals(kcat);
       expect((await faults.commands(1)).concat(await faults.commands(2)).filter((command) => command.includes(S3.secretKey))).toEqual([]);
+    });
+
+    it('shows its secrets on no web page and in no served log', async () => {
+      const driver = (await fams.run('status')).result.applications[0]?.webUrl ?? '';
+      const workers = [1, 2].map((host) => `http://${bed.address(host)}:8081`);
+      const pages = await crawlSparkUis(bed, [`http://${bed.address(1)}:8080`, ...workers, driver]);
+      expectMasked(pages, [SECRET_WORD, S3.accessKey, S3.secretKey], {
+        launched: '/logPage',
+        printed: '/logPage',
+        described: '/jobs/',
+        planned: '/SQL/execution',
+        thrown: '/api/v1/',
+        named: '/threads',
+      });
+      for (const worker of workers) await expectOnlyExecutorLogs(bed, worker);
     });
 
     it.skipIf(isS3)('needs no --allow for a restart of Spark', async () => {

@@ -1,9 +1,10 @@
-// The article's producer and calculator, built into one jar, as two applications on Kafka 0.8.2.1.
+// The article's producer and calculator, built into one jar, as two applications on Kafka 0.8.2.1; and secrets on Spark 1.3.1.
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { describeCluster } from '../support/bed/cluster-fixture.js';
-import type { TestInventory } from '../support/bed/inventory.js';
+import { crawlSparkUis, expectMasked, expectOnlyExecutorLogs, SECRET, SECRET_WORD } from '../support/applications/spark-uis.js';
+import { describeCluster, type ClusterOptions } from '../support/bed/cluster-fixture.js';
+import { hostsWith, type TestInventory } from '../support/bed/inventory.js';
 import { ARTICLE, compileApplication, unpackSpark } from '../support/clients/spark-applications.js';
 
 const TOPIC = 'user-behavior-topic';
@@ -67,5 +68,65 @@ describeCluster("the article's applications on Kafka 0.8.2.1", { hosts: 1, inven
     await declare('help');
     await fams.succeedDespite(['host.service'], 'launch');
     await ranks('help');
+  });
+});
+
+/** Puts its secret into a job description, a thread's name, a task's output and its exception. */
+const CARELESS = `
+import org.apache.spark.api.java.*;
+
+public class Careless implements org.apache.spark.api.java.function.VoidFunction<Integer> {
+  public void call(Integer number) {
+    System.out.println("printed=" + System.getenv("API_KEY"));
+    throw new IllegalStateException("thrown=" + System.getenv("API_KEY"));
+  }
+
+  public static void main(String[] args) throws Exception {
+    JavaSparkContext spark = new JavaSparkContext(new org.apache.spark.SparkConf());
+    spark.setJobGroup("group", "described=" + System.getenv("API_KEY"));
+    Thread.currentThread().setName("named=" + System.getenv("API_KEY"));
+    JavaRDD<Integer> numbers = spark.parallelize(java.util.Arrays.asList(1), 1);
+    try {
+      numbers.foreach(new Careless());
+    } catch (Exception expected) {
+      numbers.saveAsTextFile("numbers");
+    }
+    Thread.currentThread().join();
+  }
+}
+`;
+
+const twoMasters: ClusterOptions = {
+  hosts: 2,
+  env: { SHARED: '1' },
+  timeout: 600_000,
+  inventory: {
+    streaming: {},
+    hosts: hostsWith(['spark-master'], [['zookeeper', 'kafka'], ['spark-worker']]),
+    spark: { workerCores: 1, storage: '/mnt/shared' },
+  },
+};
+
+describeCluster('the secret of an application on Spark 1.3.1', twoMasters, ({ bed, fams }) => {
+  it('is on no web page and in no served log', async () => {
+    const root = mkdtempSync(join(bed.dir, 'applications-'));
+    const file = compileApplication(root, await unpackSpark(root), { Careless: CARELESS });
+    fams.env = { SHOP_KEY: SECRET };
+    await fams.writeInventory({
+      applications: [{ name: 'careless', file, class: 'Careless', cores: 1, secretsEnv: { API_KEY: 'SHOP_KEY' } }],
+    });
+    await fams.succeed('launch');
+    const driver = (await fams.run('status')).result.applications[0]?.webUrl ?? '';
+    const worker = `http://${bed.address(2)}:8081`;
+    const pages = await crawlSparkUis(bed, [...[1, 2].map((host) => `http://${bed.address(host)}:8080`), worker, driver]);
+    expectMasked(pages, [SECRET_WORD], { printed: '/logPage', described: '/stages', thrown: '/stages/stage', named: '/threadDump' });
+    await expectOnlyExecutorLogs(bed, worker);
+  });
+
+  it("is not in ZooKeeper, which has the executors' other variables", async () => {
+    const search = 'find ~ -path "*/version-2/log.*" -exec grep -l "$1" {} +';
+    const logsWith = async (text: string): Promise<string> => (await bed.user(1, ['sh', '-c', search, 'sh', text])).stdout;
+    expect(await logsWith('FAMS_OPS_CHECKPOINT')).not.toBe('');
+    expect(await logsWith(SECRET_WORD)).toBe('');
   });
 });

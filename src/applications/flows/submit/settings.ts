@@ -13,7 +13,7 @@ type Values = Readonly<Record<string, string>>;
 export interface JobSettings {
   /** Defaults, which --conf overrides or, for a list, extends. */
   readonly properties: Values;
-  /** Spark properties that must be on no command line. Spark's UI hides them by their names. */
+  /** Spark properties that must be on no command line. DriverSecrets.java masks them in the UI and the executors' logs. */
   readonly secretProperties: Values;
   /** The environment variables of the driver. */
   readonly environment: Values;

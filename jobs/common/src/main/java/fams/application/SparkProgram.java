@@ -1,5 +1,7 @@
 package fams.application;
 
+import fams.security.DriverSecrets;
+import fams.storage.GuardedLocalFileSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +25,9 @@ final class SparkProgram {
   private SparkProgram() {}
 
   static void run(LaunchSettings settings) throws IOException {
+    DriverSecrets.declare(settings.list("secret"));
     Map<String, String> conf = settings.section("cluster.conf.");
+    GuardedLocalFileSystem.enableSync(conf);
     conf.putAll(Generation.storageProperties(settings));
     Map<String, String> declared = settings.section("conf.");
     if (declared.containsKey(PLUGINS)) prepend(conf, PLUGINS, declared.remove(PLUGINS));
@@ -43,6 +47,7 @@ final class SparkProgram {
     else arguments.addAll(Arrays.asList("--class", JavaProgram.mainClassOf(settings, main)));
     arguments.add(main.toString());
     arguments.addAll(settings.list("arg"));
+    if (isPython ? SparkUsage.isInScript(main) : SparkUsage.isInClass(main, JavaProgram.mainClassOf(settings, main))) JobWatch.expectContext();
     SparkSubmit.main(arguments.toArray(new String[0]));
   }
 

@@ -36,6 +36,10 @@ final class Authentication {
     System.setProperty(UiAccessPolicy.ALLOWLIST_PROPERTY, conf.resolve(ALLOWLIST_FILE).toString());
   }
 
+  static String secret() {
+    return System.getProperty("spark.authenticate.secret");
+  }
+
   static String readSecret(Path file, String sha256) throws IOException {
     if (!Files.isRegularFile(file)) throw new IllegalStateException(file + " does not exist; run \"fams-ops launch\"");
     String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));

@@ -1,33 +1,67 @@
 package fams.security;
 
+import fams.application.Secrets;
+import fams.daemon.Daemons;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Paths;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
- * Decides which requests the Spark web UIs serve. Clients must be on the allowlist. The environment page is always blocked because it
- * exposes the security settings, and so are kill links, because any site open in the same browser could request them (CSRF).
+ * Decides which requests the Spark web UIs serve, and what they mask. Clients must be on the allowlist. Pages whose secrets cannot be masked
+ * are always blocked, and so are kill links, because any site open in the same browser could request them (CSRF).
  */
 public final class UiAccessPolicy {
+  enum Ui { MASTER, WORKER, DRIVER }
+
   /** The system property with the path of the allowlist. */
   static final String ALLOWLIST_PROPERTY = "fams.doors.visitors";
   private final IpAllowlist allowlist;
+  private final Ui ui;
 
   public UiAccessPolicy() throws IOException {
-    allowlist = new IpAllowlist(Files.readAllLines(Paths.get(System.getProperty(ALLOWLIST_PROPERTY))));
+    this(Files.readAllLines(Paths.get(System.getProperty(ALLOWLIST_PROPERTY))), Daemons.isMaster() ? Ui.MASTER : Daemons.isWorker() ? Ui.WORKER : Ui.DRIVER);
+  }
+
+  UiAccessPolicy(List<String> allowed, Ui ui) throws IOException {
+    allowlist = new IpAllowlist(allowed);
+    this.ui = ui;
   }
 
   /**
    * @param path URL-decoded, as the server uses it for routing
+   * @param parameters gives null for one that the request does not have
    * @return the reason to deny the request, or null to allow it
    */
-  public String denialReason(String path, String clientAddress) {
-    List<String> segments = Arrays.asList(path.split("/"));
+  public String denialReason(String path, UnaryOperator<String> parameters, String clientAddress) {
+    List<String> segments = Arrays.asList(path.replaceAll(";[^/]*", "").split("/"));
     if (!allowlist.contains(clientAddress)) return clientAddress + " is not listed in spark.ui.allow in the inventory";
     if (segments.contains("environment")) return "The environment page is disabled because it exposes the cluster's security settings";
     if (segments.contains("kill")) return "Kill links are disabled; use fams-ops instead";
+    if (ui == Ui.WORKER && segments.contains("json") && !path.matches("/metrics/json/?"))
+      return "A worker's JSON page is disabled because it exposes the environment of its executors; use that of the master";
+    // The master of Spark 1.3.1 rebuilds a finished application's UI from its event log.
+    if (segments.contains("logs") || ui == Ui.MASTER && segments.contains("history") && !segments.contains("not-found"))
+      return "Event logs and driver logs are not served because they expose the application's secrets";
+    if ((segments.contains("log") || segments.contains("logPage")) && (ui == Ui.DRIVER || !namesExecutorLog(parameters)))
+      return "Only the stdout and stderr of executors are served; use \"fams-ops logs\" for other logs";
     return null;
+  }
+
+  /** Spark 1.3.1 joins these parameters to a path without checking them, and would serve any file of the cluster's user. */
+  private static boolean namesExecutorLog(UnaryOperator<String> parameters) {
+    return matches(parameters.apply("appId"), "\\w[\\w.-]*") && matches(parameters.apply("executorId"), "\\d+")
+        && matches(parameters.apply("logType"), "stdout|stderr") && parameters.apply("driverId") == null && parameters.apply("self") == null;
+  }
+
+  private static boolean matches(String value, String pattern) {
+    return value != null && value.matches(pattern);
+  }
+
+  /** @return what to mask in the response, or null if it has no text of an application. For workers, see {@link ExecutorProcess} */
+  public Secrets secretsAt(String path) {
+    return ui == Ui.DRIVER && !path.startsWith("/static/") ? DriverSecrets.secrets() : null;
   }
 }

@@ -1,5 +1,6 @@
 package fams.doors;
 
+import fams.application.Secrets;
 import fams.security.UiAccessPolicy;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -73,9 +74,19 @@ public final class Pages implements Filter {
   public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain) throws IOException, ServletException {
     HttpServletRequest http = (HttpServletRequest) request;
     String path = http.getContextPath() + http.getServletPath() + (http.getPathInfo() == null ? "" : http.getPathInfo());
-    String denial = policy.denialReason(path, request.getRemoteAddr());
-    if (denial == null) chain.doFilter(request, response);
+    String denial = policy.denialReason(path, request::getParameter, request.getRemoteAddr());
+    if (denial == null) serve(request, (HttpServletResponse) response, chain, policy.secretsAt(path));
     else ((HttpServletResponse) response).sendError(HttpServletResponse.SC_FORBIDDEN, denial);
+  }
+
+  private static void serve(ServletRequest request, HttpServletResponse response, FilterChain chain, Secrets secrets) throws IOException, ServletException {
+    if (secrets == null) {
+      chain.doFilter(request, response);
+      return;
+    }
+    RedactedResponse redacted = new RedactedResponse(response, secrets);
+    chain.doFilter(request, redacted);
+    redacted.send();
   }
 
   @Override

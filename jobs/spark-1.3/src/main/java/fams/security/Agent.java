@@ -16,6 +16,9 @@ public final class Agent {
     jvm.addTransformer(CurrentSubject.transformer());
     FileServerLogin.allowMd5();
     FileServerLogin.transformers().forEach(jvm::addTransformer);
+    String backend = "org/apache/spark/scheduler/cluster/SparkDeploySchedulerBackend";
+    jvm.addTransformer(new CallTransformer(backend, "org/apache/spark/SparkContext", "executorEnvs", DriverSecrets.class));
+    if (Daemons.isWorker()) ExecutorProcess.install(jvm);
     if (Daemons.isWorker()) WorkDirectory.startCleanup();
     if (Daemons.isMaster()) {
       String acceptor = "org/jboss/netty/channel/socket/nio/NioServerBoss";

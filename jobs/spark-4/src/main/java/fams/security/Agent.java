@@ -20,6 +20,9 @@ public final class Agent {
     // The REST server would let anyone who can reach the master run applications on the workers.
     System.setProperty("spark.master.rest.enabled", "false");
     if (Daemons.isMaster()) jvm.addTransformer(new ConnectionTransformer());
+    String backend = "org/apache/spark/scheduler/cluster/StandaloneSchedulerBackend";
+    jvm.addTransformer(new CallTransformer(backend, "org/apache/spark/SparkContext", "executorEnvs", DriverSecrets.class));
+    if (Daemons.isWorker()) ExecutorProcess.install(jvm);
     if (Daemons.isWorker()) boundWorkDirectory();
   }
 
