@@ -1,5 +1,6 @@
 import type { Check, Finding } from '../../model/check.js';
 import { changes, check, conditional, crit, facts, ok, ops, remedy, restartRemedy, warn } from '../../model/checks/check.js';
+import type { Cluster } from '../../model/cluster.js';
 import type { HostFacts, ServiceFacts } from '../../model/facts.js';
 import { ANY_APPLICATION } from '../../model/queries/applications.js';
 import { ageByHostClockMs } from '../../streaming/index.js';
@@ -8,6 +9,7 @@ import { formatList, pluralize } from '../../util/text.js';
 import { checkpointRemedy, deletedRecordsRemedy, REASSIGN_REMEDY } from '../model/remedies.js';
 import type { ApplicationState, QueryState } from '../model/state.js';
 import { deployedApplicationsOf, type DeployedApplication } from '../plan/deployed.js';
+import { findAwaitingLaunch } from './awaiting-launch.js';
 
 const STATE_LIMITS = { crashLoopRestarts: 3, steadySeconds: 120, silentSeconds: 60 };
 const PROGRESS_LIMITS = { critSeconds: 120 };
@@ -31,10 +33,24 @@ const applicationState = check({
   explain:
     'Checks that each application of the inventory is running or has finished. It is critical if the application is in a crash loop ' +
     '(crashLoopRestarts restarts, and up for less than steadySeconds), has not reported its state for silentSeconds, or is held back ' +
-    'because its checkpoint is missing or does not fit the cluster. It warns if an update has failed, so that an earlier version runs.',
-  judge: ({ facts }, resolved, placed, limits) =>
-    observed(deployedApplicationsOf({ ...resolved, placed }, facts)).map((one) => judgeService(one, limits) ?? judgeProcess(one, limits)),
+    'because its checkpoint is missing or does not fit the cluster. It warns if an update has failed, so that an earlier version runs, ' +
+    'and if a failover or a restore has left the application to "fams-ops launch". On a standby, and before the first launch of a new ' +
+    'cluster, the check is skipped.',
+  judge: ({ facts }, resolved, placed, limits) => {
+    const awaiting = findAwaitingLaunch(resolved, facts);
+    if (placed.length === 0) return awaiting;
+    return observed(deployedApplicationsOf({ ...resolved, placed }, facts)).map((one) => {
+      const finding = judgeService(one, limits) ?? judgeProcess(one, limits);
+      return finding.status === 'crit' ? finding : (awaiting.find(({ target }) => target === one.target) ?? finding);
+    });
+  },
 });
+
+/** The message of application.state for a crash loop; null without one. */
+export function crashLoopOf(deployed: DeployedApplication, { thresholds }: Cluster): string | null {
+  const [finding] = observed([deployed]).map((one) => judgeService(one, { ...STATE_LIMITS, ...thresholds[applicationState.id] }));
+  return finding?.value === 'crashing' ? finding.message : null;
+}
 
 /** Null if a process is running steadily. */
 function judgeService(one: Observed, limits: typeof STATE_LIMITS): Finding | null {

@@ -7,6 +7,7 @@ import type { ResolvedCluster } from '../../model/resolved.js';
 import { sum } from '../../util/collections.js';
 import type { ApplicationState, QueryState } from '../model/state.js';
 import { deployedApplicationsOf, type DeployedApplication } from '../plan/deployed.js';
+import { crashLoopOf } from './running.js';
 
 export interface ApplicationSummary {
   readonly name: string;
@@ -14,6 +15,8 @@ export interface ApplicationSummary {
   /** `held`: it must not work, for `reason`. `finished`: it has exited with 0. `unknown`: its host could not be queried. */
   readonly state: ApplicationState['state'] | ServiceFacts['state'] | 'finished' | 'unknown';
   readonly reason: string | null;
+  /** The restarts and the cause, while application.state reports a crash loop. `state` is then that of the current attempt. */
+  readonly crashLoop: string | null;
   /** The exception of the last update, while an earlier version runs in its place. */
   readonly failedUpdate: string | null;
   readonly restarts: number;
@@ -28,9 +31,12 @@ export interface ApplicationSummary {
 }
 
 export const summarizeApplications = (resolved: ResolvedCluster, facts: FactsByHost): readonly ApplicationSummary[] =>
-  deployedApplicationsOf(resolved, facts).map(summarize);
+  deployedApplicationsOf(resolved, facts).map((one) => summarize(one, crashLoopOf(one, resolved.cluster)));
 
-function summarize({ application, placed, service, state, rejection, checkpoint }: DeployedApplication): ApplicationSummary {
+function summarize(
+  { application, placed, service, state, rejection, checkpoint }: DeployedApplication,
+  crashLoop: string | null,
+): ApplicationSummary {
   const queries = state?.queries ?? [];
   const total = (key: 'rowsPerSecond' | 'batchMs' | 'lag', combine: (values: readonly number[]) => number): number | null => {
     const values = queries.flatMap((query) => query[key] ?? []);
@@ -42,6 +48,7 @@ function summarize({ application, placed, service, state, rejection, checkpoint 
     host: placed.instance.host.name,
     state: service?.isFinished === true ? 'finished' : (state?.state ?? ofService),
     reason: state?.reason ?? service?.failure ?? null,
+    crashLoop,
     failedUpdate: rejection?.summary ?? null,
     restarts: service?.restarts ?? 0,
     checkpoint,

@@ -6,12 +6,12 @@ import { sanitizeDisplayName, sanitizeDisplayText, toSection, worstStatus } from
 
 export function toApplicationsSection({ seen, at, failure }: DashboardOverview['look']): DashboardSectionData<ApplicationsView> {
   if (seen?.applications === undefined) return {};
-  const rows = seen.applications.map(({ name, host, state, webUrl, recordsPerSecond, batchMs, lag }) => {
+  const rows = seen.applications.map(({ name, host, state, crashLoop, webUrl, recordsPerSecond, batchMs, lag }) => {
     const reports = seen.verdict.checks.filter(({ target }) => target === `${host}/${applicationComponentOf(name)}`);
-    const status = worstStatus(reports, 'ok');
+    const status = crashLoop === null ? worstStatus(reports, 'ok') : 'crit';
     const row = {
       status: state === 'unknown' ? state : status,
-      message: sanitizeDisplayText(reports.find((report) => status !== 'ok' && report.status === status)?.message ?? state),
+      message: sanitizeDisplayText(crashLoop ?? reports.find((report) => status !== 'ok' && report.status === status)?.message ?? state),
       host: sanitizeDisplayName(host),
       // The page makes it a link, and a host could report anything.
       ...(webUrl !== null && /^http:\/\/[\w.-]+:\d+$/.test(webUrl) && { webUrl }),

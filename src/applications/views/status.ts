@@ -12,10 +12,10 @@ export const formatApplications = ({ applications }: { readonly applications: re
 
 export function applicationStatusLines(applications: readonly ApplicationSummary[], notesFor = notesOf): readonly string[] {
   if (applications.length === 0) return [];
-  const rows = applications.map(({ name, host, state, recordsPerSecond, batchMs, lag }) => [
+  const rows = applications.map(({ name, host, state, crashLoop, recordsPerSecond, batchMs, lag }) => [
     name,
     host,
-    state,
+    crashLoop === null ? state : 'crashing',
     count(recordsPerSecond),
     batchMs === null ? '-' : durationText(batchMs),
     count(lag),
@@ -36,12 +36,13 @@ export function applicationStatusLines(applications: readonly ApplicationSummary
 
 /** The table of services has the reason why one is not running. */
 const notesOf = (application: ApplicationSummary): readonly string[] => [
+  ...(application.crashLoop === null ? [] : [application.crashLoop]),
   ...(application.reason && ['held', 'running'].includes(application.state) ? [application.reason] : []),
   ...(application.failedUpdate ? [`an earlier version runs, because the last update has failed: ${application.failedUpdate}`] : []),
 ];
 
 const detailsOf = (application: ApplicationSummary): readonly string[] => [
-  ...new Set([...(application.reason === null ? [] : [application.reason]), ...notesOf(application)]),
+  ...new Set([...(application.reason === null || application.crashLoop !== null ? [] : [application.reason]), ...notesOf(application)]),
   `checkpoint: ${application.checkpoint}`,
   ...(application.webUrl === null ? [] : [`Spark UI: ${application.webUrl}`]),
 ];

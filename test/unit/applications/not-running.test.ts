@@ -1,0 +1,78 @@
+import { describe, expect, it } from 'vitest';
+import { applicationChecks } from '../../../src/applications/checks/running.js';
+import { summarizeApplications } from '../../../src/applications/checks/summary.js';
+import { withoutApplicationRoles } from '../../../src/applications/model/placement.js';
+import { applicationStatusLines, formatApplications } from '../../../src/applications/views/status.js';
+import type { MirrorRecord } from '../../../src/mirror/model/state.js';
+import { facts as factsSource } from '../../../src/model/checks/check.js';
+import { buildCheckEvidence, perHostEvidenceEntry } from '../../../src/model/checks/evidence.js';
+import type { FactsByHost, ServiceFacts } from '../../../src/model/facts.js';
+import { filterComponents, launchedComponentFilter } from '../../../src/plan/component-filter.js';
+import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
+import { hostService } from '../../../src/verify/checks/service.js';
+import { evaluateChecks } from '../../../src/verify/judge.js';
+import { problemsInVerdict } from '../../../src/verify/tier.js';
+import { clusterWith, HOSTS, totalsOf } from '../../support/applications/fixtures.js';
+import { fileOf, freshHost, runningService } from '../../support/fixtures/facts.js';
+
+const NOW = '2027-01-01T12:00:00Z';
+const cluster = clusterWith({}, { hosts: [HOSTS[0]] });
+const resolved = resolveClusterFromInventory(cluster);
+
+function factsWith(service: Partial<ServiceFacts>, stamp?: string): FactsByHost {
+  const files = stamp === undefined ? {} : { [totalsOf(resolved).paths.stamp]: fileOf(stamp, 0o600) };
+  const services = { 'app-totals': runningService('', { startedAt: NOW, ...service }) };
+  return new Map([[HOSTS[0], freshHost(HOSTS[0], { clockMs: Date.parse(NOW), services, files })]]);
+}
+
+describe('an application that runs nowhere', () => {
+  const absent = { state: 'absent', pid: null } as const;
+  const stopped = { state: 'stopped', pid: null, stoppedOnPurpose: true } as const;
+
+  function problems(facts: FactsByHost, role: MirrorRecord['role'] = 'none', epoch = 0) {
+    const peer = { name: 'peer', clusterId: 'id', inventory: 'peer.yaml' };
+    const mirror = { record: { role, epoch, phase: null, peer, topics: [], denied: [], takeover: [] }, revision: 1, outdated: [] };
+    const own = role === 'standby' ? resolveClusterFromInventory(withoutApplicationRoles(cluster)) : resolved;
+    const launched = filterComponents({ ...own, mirror }, launchedComponentFilter(own.specs, facts.values()));
+    const reads = new Map([...facts].map(([host, value]) => [host, { ok: true, value } as const]));
+    const evidence = buildCheckEvidence([perHostEvidenceEntry(factsSource, reads)]);
+    const checks = evaluateChecks([hostService, ...applicationChecks], { evidence, ms: {} }, launched);
+    return problemsInVerdict({ checks }).filter(({ id, target }) => id !== hostService.id || target.endsWith('app-totals'));
+  }
+
+  it.each<[string, Parameters<typeof problems>]>([
+    ['a failover', [factsWith(absent), 'primary', 2]],
+    ['a failback', [factsWith(stopped), 'primary', 3]],
+    ['a rebuild', [factsWith(absent, '/checkpoint\n')]],
+    ['a restore of its state', [factsWith(stopped, '/checkpoint\nid\nmoved\n')]],
+  ])('needs a launch after %s, which does not concern provision', (_, situation) => {
+    const found = problems(...situation);
+    expect(found.map(({ id }) => id)).toContain('application.state');
+    for (const one of found) expect(one).toMatchObject({ status: 'warn', tier: 'streaming', fix: 'Run "fams-ops launch".' });
+  });
+
+  it.each<[string, Parameters<typeof problems>]>([
+    ['on a new cluster', [factsWith(absent)]],
+    ['on a new primary', [factsWith(absent), 'primary', 1]],
+    ['on a standby', [factsWith(stopped, '/checkpoint\nfailover\nmoved\n'), 'standby', 2]],
+    ['once it has finished', [factsWith({ ...stopped, isFinished: true }), 'primary', 2]],
+  ])('is no problem %s', (_, situation) => expect(problems(...situation)).toEqual([]));
+
+  it('needs only a start after an ordinary stop', () => {
+    expect(problems(factsWith(stopped, '/checkpoint\nid\n')).map(({ fix }) => fix)).toEqual([expect.stringContaining('fams-ops start')]);
+  });
+});
+
+describe('a crash loop', () => {
+  it.each(['running', 'starting'] as const)('is shown with its cause while the service is %s', (state) => {
+    const applications = summarizeApplications(resolved, factsWith({ state, restarts: 3, lastExit: 'KeyError' }));
+    expect(applications).toMatchObject([{ state: 'starting' }]);
+    for (const text of [formatApplications({ applications }), applicationStatusLines(applications).join('\n')])
+      expect(text).toMatch(/totals .* crashing .*\n +keeps crashing \(3 restarts\): KeyError/);
+  });
+
+  it('follows the limits of application.state', () => {
+    const patient = { ...resolved, cluster: { ...cluster, thresholds: { 'application.state': { crashLoopRestarts: 4 } } } };
+    expect(summarizeApplications(patient, factsWith({ restarts: 3 }))).toMatchObject([{ crashLoop: null }]);
+  });
+});
