@@ -31,11 +31,11 @@ export interface FileHistory {
 }
 
 /** Git cannot read the repository, for example because another user owns it. */
-interface GitFailure {
+export interface GitFailure {
   readonly failure: string;
 }
 
-async function git(cwd: string, args: readonly string[], input = ''): Promise<Buffer> {
+export async function git(cwd: string, args: readonly string[], input = ''): Promise<Buffer> {
   // A repository's own config can name programs for git to run. A partial clone must not wait for a password.
   const safe = ['-c', 'core.fsmonitor=', '-c', 'log.showSignature=false', '-c', 'log.follow=false', '--literal-pathspecs'];
   const env = { GIT_TERMINAL_PROMPT: '0', LC_ALL: 'C' };
@@ -59,7 +59,7 @@ export const readFileHistory = (path: string, companion?: string): Promise<FileH
   historyOf(path, companion).catch(failureOf);
 
 /** Git has the same exit code for all fatal errors, so only its text tells them apart. */
-function failureOf(error: unknown): GitFailure | null {
+export function failureOf(error: unknown): GitFailure | null {
   if (!(error instanceof ExecaError)) return null;
   if (error.timedOut) return { failure: `no answer within ${GIT_TIMEOUT_MS / 1000} s` };
   if (error.isMaxBuffer) return { failure: `it exceeds ${MAX_BYTES >> 20} MiB` };

@@ -1,4 +1,5 @@
 // Registry of what the features contribute without I/O. See "Add a feature" in CONTRIBUTING.md.
+import { codeRecordPath } from '../applications/model/code-record.js';
 import { relocateApplications } from '../applications/model/placement.js';
 import { APPLICATION_CHANGES, APPLICATION_EFFECTS } from '../applications/plan/actions.js';
 import {
@@ -25,6 +26,7 @@ export const FEATURE_SPEC_SOURCES = [connectSpecsFor];
 export const featureStatePathsOf = (cluster: Cluster, host: Host): readonly string[] => [
   ...mirrorStatePathsOf(cluster, host),
   ...applicationStatePathsOf(cluster, host),
+  ...(cluster.applications === undefined ? [] : [codeRecordPath(cluster, host)]),
 ];
 
 /** Like `featureStatePathsOf`, but the facts have only their hashes. */

@@ -14,6 +14,15 @@ import { hasCertificateUsers } from '../model/queries/users.js';
 
 const CI_VARIABLES = ['CI', 'GITHUB_ACTIONS', 'JENKINS_URL', 'TF_BUILD'];
 
+/** See `GitCheckout.branch`. */
+export const chosenBranch = (branch: string | null, env: NodeJS.ProcessEnv): string | null =>
+  CI_VARIABLES.some((name) => env[name] !== undefined) ? null : branch;
+
+export async function checkoutIdOf(inventory: string): Promise<Checkout['id']> {
+  const path = await realpath(inventory).catch(() => inventory);
+  return sha256([hostname(), process.getuid?.(), path].join('\n')).slice(0, 16);
+}
+
 const cache = new WeakMap<Cluster, Promise<Checkout>>();
 
 /** Read once per run, because a run plans several times. */
@@ -25,15 +34,14 @@ export function readCheckout(resolved: ResolvedCluster, env: NodeJS.ProcessEnv):
 
 async function checkoutOf(resolved: ResolvedCluster, env: NodeJS.ProcessEnv): Promise<Checkout> {
   const { file, clientCa } = resolved.cluster;
-  const path = await realpath(file).catch(() => file);
-  const id = sha256([hostname(), process.getuid?.(), path].join('\n')).slice(0, 16);
+  const id = await checkoutIdOf(file);
   // Loaded on demand, because it needs execa.
   const { readFileHistory } = await import('../hosts/git-history.js');
   const history = await readFileHistory(file, clientCa);
   if (history !== null && 'failure' in history) return { id, git: null, gitFailure: history.failure };
   const [newest, ...older] = (history?.commits ?? []).filter(({ text }) => text !== null).map((one) => inventoryCommitOf(one, resolved));
   if (history === null || newest === undefined) return { id, git: null };
-  const branch = CI_VARIABLES.some((name) => env[name] !== undefined) ? null : history.branch;
+  const branch = chosenBranch(history.branch, env);
   return { id, git: { clone: history.clone, branch, isShallow: history.isShallow, behind: history.behind, commits: [newest, ...older] } };
 }
 

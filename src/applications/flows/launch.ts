@@ -12,6 +12,7 @@ import type { Assignments } from '../plan/assignments.js';
 import { planApplications, type ApplicationsPlan } from '../plan/launch.js';
 import type { Environment } from '../plan/secrets.js';
 import { applicationExecutors } from './executors.js';
+import { guardAgainstStaleCheckout } from './stale-checkout.js';
 
 export const applicationsParticipant = (env: Environment): LaunchParticipant => ({
   executors: applicationExecutors(env),
@@ -19,13 +20,17 @@ export const applicationsParticipant = (env: Environment): LaunchParticipant => 
     const { resolved, facts } = observed;
     if (!resolved.components.some(isApplication)) return decision;
     const plan = planApplications(resolved, facts, await readAssignments(observed, run), env);
-    return {
+    const complete = {
       ...decision,
       stages: [...withSecrets(decision.stages, plan.secrets), ...plan.stages],
       notes: [...decision.notes, ...plan.notes, ...plan.warnings],
-      ...(plan.warnings.length > 0 && { warnings: plan.warnings, confirmation: 'Go ahead?' }),
+      ...(plan.warnings.length > 0 && {
+        warnings: [...(decision.warnings ?? []), ...plan.warnings],
+        confirmation: decision.confirmation ?? 'Go ahead?',
+      }),
       refusals: [...decision.refusals, ...plan.refusals],
     };
+    return guardAgainstStaleCheckout(complete, observed, run);
   },
 });
 

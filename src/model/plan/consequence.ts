@@ -7,9 +7,10 @@ import { summarizeSimilarNotes } from './similar-notes.js';
  * `removes-access`: a client loses a permission or its login. `affects-clients`: clients may fail or behave differently.
  * `opens-access`: clients need no credential.
  * `weakens-durability`: nothing is lost now, but records are less protected.
+ * `reverts-application`: a stale checkout removes an application, or replaces its code or settings.
  */
 export type ConsequenceKind =
-  'deletes-data' | 'restores-access' | 'removes-access' | 'opens-access' | 'affects-clients' | 'weakens-durability';
+  'deletes-data' | 'restores-access' | 'removes-access' | 'opens-access' | 'affects-clients' | 'weakens-durability' | 'reverts-application';
 
 export interface Consequence {
   readonly kind: ConsequenceKind;

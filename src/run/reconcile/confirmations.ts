@@ -10,6 +10,7 @@ export interface WarnedPlan {
   readonly stages: readonly Stage[];
   /** Those that belong to no single action. */
   readonly consequences?: readonly Consequence[];
+  readonly consequencesIfStale?: readonly Consequence[];
   readonly stale?: Staleness | undefined;
   readonly warnings?: readonly string[];
   readonly confirmation?: string;
@@ -19,17 +20,22 @@ interface KeyedWarning extends PlanWarning {
   readonly key: string;
 }
 
-function keyedWarningsOf({ stages, consequences = [], stale, warnings = [] }: WarnedPlan): readonly KeyedWarning[] {
+function keyedWarningsOf({
+  stages,
+  consequences = [],
+  consequencesIfStale = [],
+  stale,
+  warnings = [],
+}: WarnedPlan): readonly KeyedWarning[] {
   const ofActions = stages
     .flatMap(({ actions }) => actions)
     .flatMap(({ id, summary, consequences: own = [] }) => own.map((one) => ({ key: `${id} ${summary}`, ...one })));
-  const needsConfirmation = ({ kind }: Consequence): boolean =>
-    kind === 'deletes-data' || kind === 'restores-access' || (kind === 'removes-access' && stale !== undefined);
+  const needsConfirmation = ({ kind }: Consequence): boolean => kind in QUESTIONS && (kind !== 'removes-access' || stale !== undefined);
   const plain = (kind: PlanWarning['kind'], text: string): KeyedWarning => ({ kind, text, key: text, needsConfirmation: false });
   return [
     ...(stale === undefined ? [] : [plain('superseded-inventory', stale.warning)]),
     ...warnings.map((text) => plain('other', text.replace(/^warning: /, ''))),
-    ...[...ofActions, ...consequences, ...(stale?.returning ?? [])].map((one) => ({
+    ...[...ofActions, ...consequences, ...(stale === undefined ? [] : [...stale.returning, ...consequencesIfStale])].map((one) => ({
       kind: one.kind,
       text: one.text,
       key: `${one.kind} ${one.key ?? one.text}`,
@@ -70,6 +76,7 @@ const QUESTIONS: Readonly<Partial<Record<PlanWarning['kind'], string>>> = {
   'deletes-data': 'deletes existing data',
   'restores-access': 'brings back retired access',
   'removes-access': 'takes away access that a newer inventory has granted',
+  'reverts-application': 'may undo a newer deployment of an application',
 };
 
 /** Lasts for one run. A run plans again under the lock and before each late stage, and only what is new then is shown or asked. */

@@ -2,7 +2,7 @@
 import type { ApplyContext } from '../../apply/context.js';
 import { writeUnplannedFiles } from '../../apply/release-file.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
-import type { Host } from '../../model/cluster.js';
+import type { Cluster, Host } from '../../model/cluster.js';
 import type { DeploymentTier } from '../../model/component.js';
 import {
   appliedInventoriesOf,
@@ -22,7 +22,14 @@ import { describeStale, originOf, standingOf, type InventoryStanding } from '../
 import { returningAccess } from '../../plan/returning-access.js';
 import { resolveClusterFromInventory } from '../assumed.js';
 
+/** A feature's record of the checkout, which every host gets beside that of the inventory. It is no action, so it makes no change of its own. */
+export interface OriginRecord {
+  readonly pathOf: (cluster: Cluster, host: Host) => string;
+  readonly text: string;
+}
+
 interface InventoryPlan {
+  readonly originRecord?: OriginRecord;
   readonly appliesTier?: DeploymentTier;
   readonly observation: ClusterObservation;
   readonly stages: readonly Stage[];
@@ -74,7 +81,7 @@ export function overtakenBy(first: InventoryPlan, { observation: { resolved, fac
  * it is applied whole: until then, the rest of it must still be recognised.
  */
 export async function withInventoryRecorded<T>(
-  { appliesTier: tier, observation, stages, stale }: InventoryPlan & { readonly stale?: Staleness | undefined },
+  { appliesTier: tier, observation, stages, stale, originRecord }: InventoryPlan & { readonly stale?: Staleness | undefined },
   run: Run,
   context: ApplyContext,
   work: () => Promise<T>,
@@ -100,8 +107,31 @@ export async function withInventoryRecorded<T>(
   );
   const lacksRecord = (host: Host): boolean => facts.get(host.name)?.files[appliedInventoriesPath(cluster, host)]?.kind !== 'file';
   if (kind === 'new') await write(hosts.filter(isInstalled));
+  await writeOriginRecord(originRecord, hosts.filter(isInstalled), facts, context);
   const result = await work();
+  await writeOriginRecord(
+    originRecord,
+    hosts.filter((host) => !isInstalled(host)),
+    facts,
+    context,
+  );
   if (kind === 'stale') await write(limit.length === 0 ? hosts : []);
   else await write(hosts.filter((host) => (kind === 'new' ? !isInstalled(host) : lacksRecord(host))));
   return result;
+}
+
+async function writeOriginRecord(
+  record: OriginRecord | undefined,
+  hosts: readonly Host[],
+  facts: FactsByHost,
+  context: ApplyContext,
+): Promise<void> {
+  if (record === undefined) return;
+  const pathOn = (host: Host): string => record.pathOf(context.resolved.cluster, host);
+  const outdated = hosts.filter((host) => {
+    const file = facts.get(host.name)?.files[pathOn(host)];
+    // A record that was not read would lose its entries.
+    return file !== undefined && (file.kind !== 'file' || file.text !== record.text);
+  });
+  await writeUnplannedFiles(outdated, (host) => ({ path: pathOn(host), text: record.text }), context);
 }

@@ -26,7 +26,7 @@ import { applyHostLimit } from '../scope.js';
 import { guardAgainstBrokenJava } from './java-guard.js';
 import type { Consequence, PlanWarning } from '../../model/plan/consequence.js';
 import { findConsequences } from './consequences.js';
-import { overtakenBy, stalenessOf, withInventoryRecorded } from './inventory-record.js';
+import { overtakenBy, stalenessOf, withInventoryRecorded, type OriginRecord } from './inventory-record.js';
 import type { DeploymentTier } from '../../model/component.js';
 import { guardBrokers } from './broker-guard.js';
 
@@ -50,6 +50,9 @@ export interface ReconcileDecision<S extends Stage = Stage> {
   readonly warnBeforeStop?: boolean;
   /** Those that belong to no single action. */
   readonly consequences?: readonly Consequence[];
+  /** Those that count only if the inventory is stale. */
+  readonly consequencesIfStale?: readonly Consequence[];
+  readonly originRecord?: OriginRecord;
   /** True for a command that is not meant to change any retention. A confirmation is then not enough to delete records. */
   readonly refusesDeletions?: true;
   /** A question that the user must answer with yes before anything is changed. */
