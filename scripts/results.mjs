@@ -73,6 +73,7 @@ const APPLICATION = {
   host: '192.168.1.1',
   state: 'running',
   reason: null,
+  crashLoop: null,
   failedUpdate: null,
   restarts: 0,
   checkpoint: '/home/fams/.fams-ops/fams/checkpoints/totals',
@@ -358,7 +359,7 @@ export const RESULTS = {
   applications: {
     example: { applications: [APPLICATION] },
     notes:
-      '`state` is `running`, `starting`, `stopping`, `held` (for `reason`), `finished`, `stopped`, `failed`, `absent` or `unknown`. `failedUpdate` is the exception of the last update while an earlier version runs. The figures are null without a structured query. A query has only `name`, `batchId` and `intervalMs` until the others apply.',
+      '`state` is `running`, `starting`, `stopping`, `held` (for `reason`), `finished`, `stopped`, `failed`, `absent` or `unknown`. `crashLoop` has the restarts and the cause while `application.state` reports a crash loop; `state` is then that of the current attempt. `failedUpdate` is the exception of the last update while an earlier version runs. The figures are null without a structured query. A query has only `name`, `batchId` and `intervalMs` until the others apply.',
   },
   'applications reset': {
     example: { ...CHANGES, notes: [] },
@@ -542,7 +543,7 @@ export const RESULTS = {
     notes: [
       '`changes` counts the actions whose `outcome` is `changed`. Other outcomes are `ok` (already in the desired state), `failed`, `skipped` (by `--limit`) and `not-run`. `diff`, `outcome` and `ms` are optional.',
       '`notes` lists remarks that are not actions. Only in a plan, `pendingRemovals` lists the users with access that the inventory no longer declares, if there are any. `unreachable` lists the hosts for which nothing was planned or changed.',
-      '`warnings` is present if the plan has [any](changes.md), each with a `text`, `needsConfirmation` and a `kind`: `deletes-data`, `restores-access`, `removes-access`, `affects-clients`, `weakens-durability`, `superseded-inventory` or `other`.',
+      '`warnings` is present if the plan has [any](changes.md), each with a `text`, `needsConfirmation` and a `kind`: `deletes-data`, `restores-access`, `removes-access`, `affects-clients`, `weakens-durability`, `reverts-application`, `superseded-inventory` or `other`.',
       '`consoles` lists web UIs. `clients` is the result of `client-config`.',
       '`aside` summarizes a problem in the streaming tier, or is null. `next` is the suggested next command.',
       '`clients` and `verify` are null with `--plan`.',
