@@ -7,6 +7,7 @@ import type { LiveCluster } from '../../../../src/model/live.js';
 import { restartAction } from '../../../../src/service-files/restart.js';
 import { stopAction } from '../../../../src/service-files/actions.js';
 import { executor, hostOf, streamingCluster } from '../../../support/fixtures/evidence-streaming.js';
+import { runningService } from '../../../support/fixtures/facts.js';
 
 const children = [executor(1, { app: 'app-2' })];
 const facts = new Map(['a', 'b', 'c'].map((host) => [host, hostOf(host, { services: { b: { 'spark-worker': { children } } } })]));
@@ -70,6 +71,18 @@ it.each([
   ['removing the files of another host', removal('c')],
 ])('%s is no risk to the application', async (_, action) => {
   expect((await stagesWithRisks(action))[0]?.actions[0]?.risks).toEqual([]);
+});
+
+it('does not take a launched application for a submitted one while its id is unknown', async () => {
+  const remedies = async (name: string, app: string): Promise<readonly (string | undefined)[] | undefined> => {
+    const driver = { ...hostOf('a'), services: { [`app-${name}`]: runningService('') } };
+    // Without a master, the id stands for the name.
+    const worker = hostOf('b', { services: { b: { 'spark-worker': { children: [executor(1, { app })] } } } });
+    const [stage] = await stagesWithRisks(removal('a'), new Map(facts).set('a', driver).set('b', worker));
+    return stage?.actions[0]?.risks.map(({ remedy }) => remedy);
+  };
+  expect(await remedies('totals', 'totals')).toEqual([]);
+  expect(await remedies('totals', 'Own name')).toEqual([expect.stringContaining('stop it with "fams-ops stop app-totals"')]);
 });
 
 it('warns that an application cannot get new executors after the secret is rotated', async () => {
