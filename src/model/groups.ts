@@ -10,3 +10,6 @@ export interface StandaloneConsumerCommits {
   /** Start of the period that was searched for commits, in epoch ms; 0 if the search cannot have missed any. */
   readonly searchedFrom: number;
 }
+
+/** `crashing`: it has committed no batch since a recent crash. `absent`: it was removed, or the cluster is a standby. */
+export type GroupApplicationState = 'crashing' | 'stopped' | 'absent';

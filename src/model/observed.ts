@@ -1,6 +1,6 @@
 // The observed state of a running cluster, as plain values. Protocol clients produce them; checks and gates judge them.
 import type { ComponentName, HostName } from './cluster.js';
-import type { ConsumerGroupType, StandaloneConsumerCommits } from './groups.js';
+import type { ConsumerGroupType, GroupApplicationState, StandaloneConsumerCommits } from './groups.js';
 import type { PartitionId } from './plan/replicas.js';
 import type { PartitionStall } from './stalls.js';
 
@@ -241,6 +241,8 @@ export interface GroupWithOffsets {
   readonly protocol?: string;
   /** Only for a group without members, on Kafka versions that record joins and leaves. Null if the commits could not be read. */
   readonly standalone?: StandaloneConsumerCommits | null;
+  /** Set by `withApplicationState` on the group of an application that is known not to work. */
+  readonly application?: GroupApplicationState;
 }
 
 export interface CommittedPartitionOffset extends PartitionId {

@@ -53,7 +53,7 @@ export async function loadGroupChangeContext(run: Run, name: string): Promise<Gr
   const metadata = requireClusterMetadata(observation);
   const live = { ...run.connections.live, signal: options.signal };
   const admin = run.dependencies.createAdmin(resolved, live, undefined, metadata);
-  const read = (): Promise<GroupsWithOffsets> => readGroupsWithOffsets(admin, metadata, 'all');
+  const read = (): Promise<GroupsWithOffsets> => readGroupsWithOffsets(admin, metadata, 'all', observation);
   const group = requireGroup(name, await withProgressMessage(options.sink, 'Querying brokers', read));
   const clockSkewMs = medianHostTime(facts) - Date.now();
   return {

@@ -20,7 +20,7 @@ export type GroupLagState =
   | 'unclaimed'
   /** There is lag and no active consumer. */
   | 'stopped'
-  /** There is no lag and no active consumer. */
+  /** There is no active consumer, and either no lag or no application that should consume it. */
   | 'not-running'
   /** The group uses a protocol other than `consumer`, as Kafka Connect workers do. */
   | 'not-consuming'
@@ -86,6 +86,7 @@ export function assessGroupLag(group: ConsumerGroup, context: TimeLagInputs): Gr
     message: string,
     since: number | null = null,
   ): GroupLagVerdict => ({ status, state, message, since });
+  if (group.application === 'absent') return verdict('ok', 'not-running', 'its application does not run on this cluster');
   const lost = withOffset.filter(({ committed, earliest }) => committed !== null && earliest !== null && committed < earliest);
   const records = countExpiredUnreadRecords(lost);
   if (lost.length > 0)
@@ -100,6 +101,10 @@ export function assessGroupLag(group: ConsumerGroup, context: TimeLagInputs): Gr
   const unreadable = group.partitions.find(({ reason }) => reason !== '');
   if (unreadable !== undefined)
     return verdict('unknown', 'unknown', `${partitionName(unreadable)} could not be read: ${unreadable.reason}`);
+  if (group.application === 'crashing') {
+    const message = 'its application has crashed, and has committed no batch since';
+    return lagging.length > 0 ? verdict('warn', 'stalled', message) : verdict('ok', 'not-running', message);
+  }
   if (group.protocol !== undefined && hasMembers(group))
     return verdict('ok', 'not-consuming', `uses the ${escapeInvisibleChars(group.protocol)} protocol and consumes no topics`);
   if (withOffset.length === 0 && alive !== false) return verdict('unknown', 'unknown', 'has no committed offsets yet');

@@ -12,7 +12,7 @@ export async function readGroupsWithTiming(
   sampling: Promise<OffsetSamples> = readOffsetSamples(resolved, live, '2 hours'),
 ): Promise<GroupsWithOffsets & { readonly timing: Omit<TimeLagInputs, 'earlier'> }> {
   const now = medianHostTime(facts);
-  const inputs = { admin, resolved, metadata, now, readSamples: () => sampling, stateDir: stateDirOf(resolved.cluster.name, env) };
+  const inputs = { admin, resolved, facts, metadata, now, readSamples: () => sampling, stateDir: stateDirOf(resolved.cluster.name, env) };
   const [read, samples] = await Promise.all([readGroupsWithStalls(inputs, 'all'), sampling]);
   return { ...read, timing: { now, samples: samples.since === null ? null : samples } };
 }

@@ -1,6 +1,6 @@
 // Detects standalone consumers, which commit without joining their group. Kafka accepts an offset reset, but they would undo it.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { commitInterval, RECENT_COMMIT_MS } from '../../model/queries/group-activity.js';
+import { commitInterval, hasInactiveApplication, RECENT_COMMIT_MS } from '../../model/queries/group-activity.js';
 import { AppError } from '../../errors/app-error.js';
 import { escapeInvisibleChars } from '../../util/text.js';
 import { partitionName } from '../../model/plan/replicas.js';
@@ -23,7 +23,7 @@ export async function requireNoStandaloneConsumer(
   { sink, signal }: Pick<FlowOptions, 'sink' | 'signal'>,
 ): Promise<void> {
   const { standalone } = group;
-  if (standalone === undefined) return;
+  if (standalone === undefined || hasInactiveApplication(group)) return;
   const name = escapeInvisibleChars(group.name);
   const last = standalone?.times[0];
   const searched = standalone !== null && now() - standalone.searchedFrom >= RECENT_COMMIT_MS;

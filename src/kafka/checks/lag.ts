@@ -32,11 +32,15 @@ export const kafkaLag = check({
     'groups" lists those too. On Kafka 4, all group types are checked. A group that commits without members counts as active for five ' +
     'minutes after a commit, or longer if it regularly commits at longer intervals. Lag that consists only of transaction markers is ' +
     'not a warning, but a group without members past the log end is. On a standby, ' +
-    'inactive groups of mirrored topics are left to mirror.groups.',
+    'inactive groups of mirrored topics are left to mirror.groups. The group of a removed application is no warning.',
   judge: ({ groups: { groups, missing, now } }, resolved, _placed, limits) => {
     const owned = new Set(componentUsers(resolved).flatMap(({ ownedGroups = [] }) => ownedGroups));
     const copies = new Set(featureResourcesOf(resolved).unconsumedTopics);
     const findings = withoutConsoleGroups(groups).flatMap((group) => {
+      if (group.application === 'absent')
+        return [...groupBy(group.partitions, ({ topic }) => topic).keys()]
+          .filter((topic) => !copies.has(topic))
+          .map((topic) => ok(`${escapeInvisibleChars(group.name)}/${topic}`, null, 'its application does not run on this cluster'));
       const state = { active: isGroupActive(group, now), isOwned: owned.has(group.name) };
       const offsets = groupBy(group.partitions.filter(mayHaveOffset), ({ topic }) => topic);
       // connect.tasks reports a stalled sink, and knows its commit interval.

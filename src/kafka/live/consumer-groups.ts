@@ -11,6 +11,7 @@ import type {
   TopicState,
 } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
+import { withApplicationState, type ObservedServices } from '../../model/queries/application-groups.js';
 import { findOffsetsWithTxnMarkerLag } from './transactions.js';
 
 export type GroupReader = Pick<KafkaAdmin, 'groups' | 'listOffsets' | 'offsetsForTime' | 'fetch' | 'transactions'>;
@@ -23,22 +24,25 @@ export interface GroupsWithOffsets extends Pick<ConsumerGroupList, 'missing'> {
 /**
  * Reads committed offsets before end offsets, so that an active group never appears to be ahead of the log.
  * @param which see `KafkaAdmin.groups`. `all` also adds the partitions of a group's topics that have no committed offset.
+ * @param services sets `application` on the groups of applications
  * @throws AppError if the groups cannot be read. A broker that does not respond only sets `reason` on its partitions.
  */
 export const readGroupsWithOffsets = async (
   admin: GroupReader,
   metadata: ClusterMetadata,
   which: 'all' | 'registered',
-): Promise<GroupsWithOffsets> => markMarkerLag(admin, await readGroupsWithLogOffsets(admin, metadata, which));
+  services?: ObservedServices,
+): Promise<GroupsWithOffsets> => markMarkerLag(admin, await readGroupsWithLogOffsets(admin, metadata, which, services));
 
 /** As `readGroupsWithOffsets`, without `onlyMarkersLeft`. */
 export async function readGroupsWithLogOffsets(
   admin: GroupReader,
   { topics }: ClusterMetadata,
   which: 'all' | 'registered',
+  services?: ObservedServices,
 ): Promise<GroupsWithOffsets> {
   const { groups: stored, missing } = await admin.groups(which);
-  const listed = stored.map(withoutCommitMetadata);
+  const listed = stored.map((group) => (services === undefined ? group : withApplicationState(group, services))).map(withoutCommitMetadata);
   const byName = new Map(topics.map((topic) => [topic.name, topic]));
   const groups = which === 'all' ? listed.map((group) => withAllPartitions(group, byName)) : listed;
   const existing = new Set(

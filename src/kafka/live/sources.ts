@@ -1,4 +1,4 @@
-import { defineClusterDataSource, defineHostDataSource, restartRemedy } from '../../model/checks/check.js';
+import { defineClusterDataSource, defineHostDataSource, readableFacts, restartRemedy } from '../../model/checks/check.js';
 import { remedy, ops } from '../../model/checks/remedy.js';
 import type { BrokerMetadata } from '../../model/observed.js';
 import type { CredentialsAndAcls } from '../../model/acls.js';
@@ -149,10 +149,13 @@ export const consumerGroupsSource = defineClusterDataSource<ConsumerGroupsSnapsh
   deadlineMs: METADATA_MS + GROUPS_MS,
   read: async (context) => {
     const { resolved, live, createAdmin, stateDir } = context;
-    const [current, now] = await Promise.all([context.once(metadata), readClusterTime(context)]);
+    const [current, now, facts] = await Promise.all([context.once(metadata), readClusterTime(context), readableFacts(context)]);
     const admin = createAdmin(resolved, live, METADATA_ATTEMPT_MS, current);
     const readSamples = () => readOffsetSamples(resolved, live, '2 hours');
-    return { ...(await readGroupsWithStalls({ admin, resolved, metadata: current, now, readSamples, stateDir }, 'registered')), now };
+    return {
+      ...(await readGroupsWithStalls({ admin, resolved, facts, metadata: current, now, readSamples, stateDir }, 'registered')),
+      now,
+    };
   },
 });
 

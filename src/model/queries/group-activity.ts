@@ -32,6 +32,7 @@ function keepsCommitting(commits: StandaloneConsumerCommits, now: number): boole
 /** Null if the group has no membership information and its commits are inconclusive. */
 export function isGroupActive(group: GroupWithOffsets, now: number): boolean | null {
   const { members, standalone = null } = group;
+  if (hasInactiveApplication(group)) return false;
   if (standalone !== null && keepsCommitting(standalone, now)) return true;
   if (members !== null) return members.length > 0;
   const last = lastOffsetCommitTime(group, now);
@@ -40,3 +41,6 @@ export function isGroupActive(group: GroupWithOffsets, now: number): boolean | n
 }
 
 export const hasMembers = ({ members }: GroupWithOffsets): boolean => members !== null && members.length > 0;
+
+/** True if the last commits are those of an application that is known not to run. */
+export const hasInactiveApplication = ({ application }: GroupWithOffsets): boolean => application === 'stopped' || application === 'absent';

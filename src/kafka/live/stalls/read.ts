@@ -1,6 +1,7 @@
 // Reads consumer groups together with their stalls. Each step examines only the partitions that the cheaper one before it left in doubt.
 import { isDeepStrictEqual } from 'node:util';
 import { errorReasonOf } from '../../../errors/app-error.js';
+import type { FactsByHost } from '../../../model/facts.js';
 import { featureResourcesOf } from '../../../model/feature-resources.js';
 import type { ClusterMetadata, ConsumerGroup, GroupPartitionOffsets } from '../../../model/observed.js';
 import type { OffsetSamples } from '../../../model/offset-samples.js';
@@ -31,6 +32,7 @@ import { traceProgress } from './progress.js';
 export interface StallInputs {
   readonly admin: GroupReader;
   readonly resolved: ResolvedCluster;
+  readonly facts: FactsByHost;
   readonly metadata: ClusterMetadata;
   /** Current time by the hosts' clocks, in epoch ms. */
   readonly now: number;
@@ -46,7 +48,7 @@ const CLOCK_SKEW_MS = 60_000;
 /** As `readGroupsWithOffsets`, with `stalls` set on the groups that have any. */
 export async function readGroupsWithStalls(inputs: StallInputs, which: 'all' | 'registered'): Promise<GroupsWithOffsets> {
   const { admin, metadata, resolved } = inputs;
-  const read = await readGroupsWithLogOffsets(admin, metadata, which);
+  const read = await readGroupsWithLogOffsets(admin, metadata, which, inputs);
   const [{ groups, missing }, isInDoubt] = await Promise.all([markMarkerLag(admin, read), screenByRecordAge(read.groups, inputs)]);
   const suspects = judgedGroups(groups, resolved).flatMap((group) => {
     const partitions = group.partitions.filter((entry) => mayHaveLag(entry) && isInDoubt(entry, group));

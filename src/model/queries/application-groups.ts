@@ -1,0 +1,55 @@
+// The launcher commits a query's offsets to the group of the application's name, without joining it: after each batch, and again at each
+// start. These commits do not show whether the application works, so its service is consulted.
+import { isObject, tryParseJson } from '../../util/json.js';
+import type { FactsByHost, HostFacts } from '../facts.js';
+import type { GroupApplicationState } from '../groups.js';
+import type { GroupWithOffsets } from '../observed.js';
+import type { PlacedInstance, ResolvedCluster } from '../resolved.js';
+import { applicationComponentOf } from './applications.js';
+import { hasMembers } from './group-activity.js';
+
+export interface ObservedServices {
+  readonly resolved: ResolvedCluster;
+  readonly facts: FactsByHost;
+}
+
+/** See QueryRecords.java. */
+const LAUNCHER_METADATA = /^fams-ops:[^:]+:-?\d+$/;
+/** A process that has been up for this long is in no crash loop, even if its topic was idle. */
+const STEADY_MS = 120_000;
+
+/** Sets `application`. @param group with the metadata of its offsets */
+export function withApplicationState(group: GroupWithOffsets, services: ObservedServices): GroupWithOffsets {
+  const application = hasMembers(group) ? null : applicationStateOf(group, services);
+  return application === null ? group : { ...group, application };
+}
+
+function applicationStateOf({ name, partitions }: GroupWithOffsets, { resolved, facts }: ObservedServices): GroupApplicationState | null {
+  const component = applicationComponentOf(name);
+  const offsets = partitions.filter(({ committed }) => committed !== null);
+  const placed = resolved.placed.find(({ instance }) => instance.component === component);
+  const isCommittedByLauncher = offsets.length > 0 && offsets.every(({ metadata = '' }) => LAUNCHER_METADATA.test(metadata));
+  // A standby declares the application without placing it, and its offsets come from the mirror.
+  const isUnplaced = placed === undefined && resolved.components.includes(component);
+  if (!isCommittedByLauncher && !isUnplaced) return null;
+  const host = placed && facts.get(placed.instance.host.name);
+  if (placed !== undefined && host !== undefined && isCrashing(placed, host)) return 'crashing';
+  const mayRun = resolved.cluster.hosts.some((one) => {
+    const state = facts.get(one.name)?.services[component]?.state;
+    // An application that was stopped on its host was not moved to one that cannot be read.
+    return facts.has(one.name) ? state === 'running' || state === 'starting' : host?.services[component]?.stoppedOnPurpose !== true;
+  });
+  if (mayRun) return null;
+  return placed === undefined ? 'absent' : 'stopped';
+}
+
+function isCrashing({ instance, layout }: PlacedInstance, { services, files, clockMs }: HostFacts): boolean {
+  const service = services[instance.component];
+  if (service?.state !== 'running' && service?.state !== 'starting') return false;
+  if (service.restarts === 0 && service.isRetrying !== true) return false;
+  if (service.pid !== null && service.startedAt !== null && clockMs - Date.parse(service.startedAt) >= STEADY_MS) return false;
+  const file = files[layout.stateFile ?? ''];
+  const state = file?.kind === 'file' ? tryParseJson(file.text ?? '') : null;
+  const queries = isObject(state) && state['pid'] === (service.pid ?? service.attemptPid) ? state['queries'] : null;
+  return !(Array.isArray(queries) && queries.some((query: unknown) => isObject(query) && 'committedAt' in query));
+}
