@@ -15,7 +15,7 @@ export default class Destroy extends BaseCommand<typeof Destroy, DestroyResult> 
   ];
   static override flags = {
     confirm: Flags.string({ helpValue: 'NAME', summary: 'Confirm with the cluster name instead of being prompted for it.' }),
-    data: Flags.boolean({ summary: 'Also delete the data directories. This cannot be undone.' }),
+    data: Flags.boolean({ summary: 'Also delete the data directories and what applications wrote. This cannot be undone.' }),
     allow: allowRiskFlag,
   };
 

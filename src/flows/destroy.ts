@@ -19,8 +19,9 @@ import type { UnreachableHostPolicy } from '../run/connections.js';
 import { reconcile, type ApplyResult, type ReconcileDecision } from '../run/reconcile/reconcile.js';
 import { withCommandRun, type Run } from '../run/run.js';
 import { featureLeftoversOf } from '../registry/flows.js';
-import { dryRunDirRemovals } from '../apply/executors/remove.js';
+import { dryRunDirRemovals, listApplicationData } from '../apply/executors/remove.js';
 import { baseDirOf } from '../service-files/paths.js';
+import { escapeInvisibleChars } from '../util/text.js';
 
 export interface DestroyResult {
   readonly changes: number;
@@ -66,7 +67,7 @@ async function decide(options: DestroyOptions, observation: ClusterObservation, 
   const decision = decideDestroy(options)(observation);
   if (decision.refusals.length > 0) return decision;
   const actions = decision.stages.flatMap((stage) => stage.actions);
-  const notes = [...decision.notes, ...(await featureLeftoversOf(observation, run))];
+  const notes = [...decision.notes, ...(await applicationDataNotes(actions, run)), ...(await featureLeftoversOf(observation, run))];
   return { ...decision, notes, refusals: await checkPathsRemovable(actions, run) };
 }
 
@@ -134,6 +135,19 @@ async function confirmName(name: string, { confirm, questions, withData }: Destr
   throw new AppError('USAGE', `The cluster is named "${name}", not "${typed}". Nothing was changed.`, {
     todo: [`Check that this is the right inventory, then pass: ${flag}`],
   });
+}
+
+async function applicationDataNotes(actions: readonly Action[], { connections, options: { signal } }: Run): Promise<readonly string[]> {
+  const notes = await Promise.all(
+    actions.map(async (action): Promise<readonly string[]> => {
+      if (action.kind !== 'remove' || action.proof.of !== 'base' || action.proof.withData === true) return [];
+      const paths = await listApplicationData({ session: connections.live.session(action.host), base: action.path, signal });
+      return paths.map(
+        (path) => `${escapeInvisibleChars(path)} on ${action.host} is kept: it is application data, which only --data deletes`,
+      );
+    }),
+  );
+  return notes.flat();
 }
 
 /** Has each host validate the paths that "destroy" would delete, before any change. Returns an error for each unsafe path. */

@@ -58,7 +58,7 @@ function planHostRemoval(host: Host, placed: readonly PlacedInstance[], facts: H
       ...software.map(({ dir, record }) => removalOf(dir, { of: 'software', record })),
       ...(facts.previousSoftware ?? []).map(previousSoftwareRemoval),
       ...data,
-      ...bases.map((base) => removalOf(base, { of: 'base', names: baseEntries })),
+      ...bases.map((base) => removalOf(base, { of: 'base', names: baseEntries, ...(withData && { withData }) })),
     ],
     kept: [
       ...[...reasons].flatMap(([{ dir }, reason]) => (reason === null ? [] : [`${dir} on ${host.name} is kept: ${reason}`])),

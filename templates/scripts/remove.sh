@@ -2,7 +2,7 @@
 # REAL is the real path of PATH at planning time. KIND and PROOF establish that fams-ops owns the tree:
 #   data      PROOF is its fams-ops.json in base64; that file is kept as long as any other file remains
 #   software  PROOF is the path of its install record; all files must be listed in the manifest next to it
-#   base      no PROOF
+#   base      PROOF is `with-data` to delete also what the applications have written
 # NAMES is an extended regular expression. In data and base trees, entries that do not match it are unmanaged and are kept.
 # All checks are repeated just before the removal, because the tree may have changed since planning.
 # `look` is a dry run that prints one result per tree: `goes`, `emptied`, `ok` (does not exist) or `refused REASON`.
@@ -71,8 +71,9 @@ unmanaged_process_in() {
 
 base_is_ours() {
   if [ -e "$real/bin/process.sh" ] || [ -d "$real/lock" ] || [ -n "$(ls "$real/bundles" 2>/dev/null)" ]; then return 0; fi
-  # A destroy without --data leaves the checkpoints of the applications.
+  # A destroy without --data leaves the checkpoints and the other data of the applications.
   for record in "$real"/checkpoints/*/fams-ops.properties; do [ ! -f "$record" ] || return 0; done
+  [ -z "$(application_data "$real")" ] || return 0
   # On a host that has lost its disk, the history that a later run wrote may be the only file.
   if [ "$(contents "$real")" = ./history/runs.jsonl ]; then return 0; fi
   other=$(contents "$real" | sed 's,^\./,,' | few)
@@ -93,9 +94,9 @@ is_kept() {
   return 1
 }
 
-# each_entry COMMAND: calls it for each entry of the tree.
+# each_entry COMMAND DIR: calls it for each entry of DIR.
 each_entry() {
-  for entry in "$real"/* "$real"/.[!.]* "$real"/..?*; do
+  for entry in "$2"/* "$2"/.[!.]* "$2"/..?*; do
     [ -e "$entry" ] || [ -L "$entry" ] || continue
     "$1" "$entry"
   done
@@ -115,9 +116,12 @@ locked() {
   done
 }
 
+keeps_application_data() { [ "$kind" = base ] && [ "$proof" != with-data ]; }
+
 # can_remove_dir: true if the directory itself can be removed, not just its content.
 can_remove_dir() {
   [ ! -L "$path" ] && [ -z "$is_mount" ] && [ -z "$unmanaged" ] || return 1
+  ! keeps_application_data || [ -z "$(application_data "$real")" ] || return 1
   above=${real%/*}
   [ -w "${above:-/}" ] && [ -x "${above:-/}" ] || return 1
   [ ! -k "${above:-/}" ] || [ -O "$real" ] || [ -O "${above:-/}" ] || [ "$(id -u)" = 0 ]
@@ -184,6 +188,20 @@ delete() {
   case $1 in "$real/fams-ops.json") return ;; esac
   [ "$1" != "$real/lock" ] || ! has_lock || return 0
   ! is_kept "$1" || return 0
+  delete_tree "$1"
+}
+
+delete_tree() {
+  if keeps_application_data; then
+    ! is_application_data "$real" "$1" || return 0
+    case ${1#"$real"/} in run | spark | spark/applications | submitted | submitted/home)
+      if application_data "$real" | grep -F -e "$1/" >/dev/null; then
+        [ -L "$1" ] || each_entry delete_tree "$1"
+        return 0
+      fi
+      ;;
+    esac
+  fi
   output=$(rm -rf -- "$1" 2>&1) || fail "$output"
   removed=yes
 }
@@ -193,7 +211,12 @@ remove_judged() {
   removed=no
   [ "$kind" != base ] || remove_boot_entries "$path"
   [ "$verdict" != ok ] || return 0
-  each_entry delete
+  if keeps_application_data; then
+    for versions in "$real"/run/app-*.versions; do
+      output=$(remove_versions "${versions%.versions}" 2>&1) || fail "$output"
+    done
+  fi
+  each_entry delete "$real"
   # Ignore lost+found, which fsck creates at the root of a file system.
   if [ "$kind" = data ] && [ -e "$real/fams-ops.json" ] && { [ -z "$unmanaged" ] || [ "$unmanaged" = lost+found ]; }; then
     output=$(rm -f -- "$real/fams-ops.json" 2>&1) || fail "$output"

@@ -124,7 +124,13 @@ function startScriptOf({ application, instance: { component, host }, resolved: {
   const { run, conf, bundles, scratch, work } = applicationPathsOf(application.name, cluster, host);
   const quoted = Object.entries({ run, conf, bundles, scratch, work }).map(([key, path]) => [key, quoteShellArg(path)] as const);
   const parts = program.parts.map(({ bundle }) => extname(bundle.name).slice(1)).join(' ');
-  const text = fillTemplate(readTemplate('applications/application.before'), { component, parts, ...Object.fromEntries(quoted) });
+  const writtenFiles = readTemplate('scripts/written-files.sh');
+  const text = fillTemplate(readTemplate('applications/application.before'), {
+    component,
+    parts,
+    writtenFiles,
+    ...Object.fromEntries(quoted),
+  });
   return { path: `${hostDirsOf(cluster, host).bin}/${component}.before`, text, mode: 0o755 };
 }
 

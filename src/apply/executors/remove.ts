@@ -8,7 +8,7 @@ import { runBatchScript } from './script-results.js';
 /** Large log directories take a while to delete. */
 const REMOVE_MS = 600_000;
 const DRY_RUN_MS = 120_000;
-const SCRIPTS = ['placing', 'listing', 'ownership', 'remove'];
+const SCRIPTS = ['placing', 'listing', 'ownership', 'application-data', 'remove'];
 
 export const removeDirExecutor: ActionExecutor<'remove'> = {
   run: (actions, context) =>
@@ -34,6 +34,20 @@ export async function dryRunDirRemovals(
   return actions.map((_, i) => parseRemovalPreview(lines[i] ?? ''));
 }
 
+/** The paths that the removal of the base directory keeps unless it is `withData`. @throws AppError as `dryRunDirRemovals` does */
+export async function listApplicationData({
+  session,
+  base,
+  signal,
+}: Pick<ExecutorContext, 'session' | 'base' | 'signal'>): Promise<readonly string[]> {
+  const outcome = await session.run(loadRemoteScript('application-data-list'), [base], {
+    deadlineMs: DRY_RUN_MS,
+    ...(signal && { signal }),
+  });
+  const lines = requireScriptSuccess(session, outcome, 'list the data of the applications').stdout.split('\n');
+  return [...new Set(lines)].filter((line) => line !== '');
+}
+
 function parseRemovalPreview(line: string): DirRemovalPreview {
   if (line === 'ok' || line === 'goes' || line === 'emptied') return { kind: line };
   const refused = /^refused (.*)$/.exec(line)?.[1];
@@ -55,6 +69,6 @@ function proofArguments(proof: DirectoryRemoval['proof']): readonly [string, str
     case 'software':
       return [proof.record, ''];
     case 'base':
-      return ['', proof.names];
+      return [proof.withData === true ? 'with-data' : '', proof.names];
   }
 }

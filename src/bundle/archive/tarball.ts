@@ -12,7 +12,7 @@ export interface TarFile {
   readonly content: Buffer;
 }
 
-/** The mtime is not 0, because tar warns about implausibly old timestamps. */
+/** The mtime is not 0, because tar warns about implausibly old timestamps. templates/scripts/written-files.sh depends on its value. */
 const REPRODUCIBLE = { mtime: new Date('2015-03-11T00:00:00Z'), dirMode: 0o755 };
 const BLOCK_BYTES = 512;
 

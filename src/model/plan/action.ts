@@ -172,8 +172,8 @@ export interface DirectoryRemoval {
     | { readonly of: 'data'; readonly record: string; readonly names: string }
     /** The path of the bundle's install record. */
     | { readonly of: 'software'; readonly record: string }
-    /** A pattern for the entries that fams-ops creates; other entries remain. */
-    | { readonly of: 'base'; readonly names: string };
+    /** A pattern for the entries that fams-ops creates; other entries remain. So does what applications wrote, unless `withData`. */
+    | { readonly of: 'base'; readonly names: string; readonly withData?: true };
 }
 
 export type ActionKind = Action['kind'];

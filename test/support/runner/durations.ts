@@ -20,6 +20,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/add-broker': 80,
   'cluster/applications': 150,
   'cluster/applications-faults': 600,
+  'cluster/applications-files': 300,
   'cluster/hot-list-site': 900,
   'cluster/incidents-guards': 600,
   'cluster/applications-queries': 200,

@@ -42,7 +42,7 @@ describe('planRemoval', () => {
       expect.objectContaining({ path: KAFKA, real: KAFKA, proof: { of: 'software', record: `${BASE}/bundles/kafka.record` } }),
     );
     expect(removals).toContainEqual(
-      expect.objectContaining({ path: BASE, proof: { of: 'base', names: `${BASE_DIR_ENTRY_PATTERN}|^checkpoints$` } }),
+      expect.objectContaining({ path: BASE, proof: { of: 'base', names: `${BASE_DIR_ENTRY_PATTERN}|^checkpoints$`, withData: true } }),
     );
   });
 
