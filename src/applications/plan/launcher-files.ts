@@ -9,7 +9,7 @@ import { hostDirsOf } from '../../service-files/paths.js';
 import { masterUrl, sparkAppPortProperties, sparkDriverUiPort, sparkGenerationOf } from '../../streaming/index.js';
 import { sha256 } from '../../util/sha256.js';
 import { mainFileNameOf } from '../model/bundles.js';
-import { applicationPathsOf, assignmentsZnodeOf, checkpointOf } from '../model/paths.js';
+import { applicationPathsOf, assignmentsZnodeOf, checkpointOf, placeRootsOf } from '../model/paths.js';
 import { secretVariablesOf, sharedStorageOf, usesSpark, type Application, type SparkStorage } from '../model/settings.js';
 import { storagePropertiesOf } from '../model/storage-properties.js';
 import { zookeeperServersOf, type KafkaAccess } from './kafka-access.js';
@@ -56,6 +56,8 @@ export function clusterSettingsFile(subject: ApplicationOnHost): PlannedFile {
     secrets,
     address: instance.host.address,
     checkpoint: checkpointOf(application, cluster, instance.host),
+    workingDirectory: placeRootsOf(application, cluster, instance.host).work,
+    ...(client && { advertised: cluster.hosts.flatMap(({ advertise }) => advertise?.host ?? []).join(',') }),
     drainMs: String(DRAIN_MS),
     sparkJars: program.sparkJars,
     jobsJar: program.jobsJar,

@@ -5,7 +5,6 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -16,10 +15,12 @@ import java.util.UUID;
  * That a checkpoint has existed is known from a stamp on the host, and from the offsets of the application's consumer group.
  *
  * <p>The stamp has the location, and the id of the last start, which is in the record too. `launch` takes that id along to a new host, or
- * writes `lost` if it cannot read it, and adds the line `moved`.
+ * writes `lost` if it cannot read it, and adds the line `moved`. A failover writes `failover` in place of the id.
  */
 final class Checkpoint {
   static final String RECORD = "fams-ops.properties";
+  /** The key is in the record from a reset until the application is ready. */
+  static final String RESET = "reset";
   private final Storage storage;
   private final String location;
   private final String host;
@@ -38,15 +39,53 @@ final class Checkpoint {
     return location;
   }
 
+  Storage storage() {
+    return storage;
+  }
+
+  interface Eraser {
+    /** Deletes the application's state, but not the record. */
+    void erase() throws IOException;
+  }
+
   /** Carries out a confirmed reset. The request goes last, so that an interrupted reset is repeated. */
-  void resetIfRequested(Path request) throws IOException {
-    String confirmed = LocalFiles.read(request);
+  void resetIfRequested(Path request, Eraser eraser) throws IOException {
+    String text = LocalFiles.read(request);
+    String[] lines = text == null ? new String[] {""} : text.trim().split("\n");
     // The request may be for a place that the inventory has and this host does not know of yet.
-    if (confirmed == null || !confirmed.trim().equals(location)) return;
-    storage.delete();
-    Files.deleteIfExists(stamp);
+    if (!lines[0].equals(location)) return;
+    // A request of 0.9.0 has only the location.
+    if (lines.length < 3 ? hasStartedSince("", Files.getLastModifiedTime(request).toMillis()) : hasStartedSince(lines[1], Long.parseLong(lines[2]))) {
+      Launcher.say("discarding a reset from before the last start of the application");
+    } else {
+      eraser.erase();
+      Properties emptied = new Properties();
+      emptied.put(RESET, "true");
+      write(emptied);
+      Files.deleteIfExists(stamp);
+    }
     Files.delete(request);
     LocalFiles.sync(request.getParent());
+  }
+
+  void eraseDirectory() throws IOException {
+    for (String name : storage.names()) if (!name.equals(RECORD)) storage.delete(name);
+  }
+
+  /**
+   * Whether a request is void. The id alone cannot tell a later start from an older copy, and the time alone depends on two hosts' clocks.
+   * @param start the id of the last start when the request was made; empty if it was unknown
+   */
+  boolean hasStartedSince(String start, long requestedAt) throws IOException {
+    Properties found = read();
+    if (found == null || start.equals(found.getProperty("start", start))) return false;
+    // The launcher of 0.9.0 ignores these requests, and records no time.
+    return found.containsKey("startedAt") ? Long.parseLong(found.getProperty("startedAt")) > requestedAt : !start.isEmpty();
+  }
+
+  /** The operator has chosen this checkpoint, so it no longer counts as outdated. */
+  void accept() throws IOException {
+    LocalFiles.replace(stamp, location + "\n", true);
   }
 
   /**
@@ -56,31 +95,49 @@ final class Checkpoint {
   synchronized boolean open(String clusterId, boolean hasCommittedOffsets) throws Hold, IOException {
     Properties found = read();
     if (found == null && (hasCommittedOffsets || Files.exists(stamp)))
-      throw problem("is missing, although the application has " + (Files.exists(stamp) ? "run before" : "committed offsets in its consumer group"));
-    hasContent = storage.names().stream().anyMatch(name -> !name.contains(RECORD));
-    if (found != null && !hasContent && Files.exists(stamp) && found.stringPropertyNames().stream().anyMatch(key -> key.startsWith("query.")))
-      throw problem("has been emptied");
-    if (found != null && hasContent && !clusterId.equals(found.getProperty("cluster")))
-      throw problem("belongs to another Kafka cluster, or to this one before it was built again");
-    if (found != null) requireLatestCopy(found);
+      throw problem(Hold.Problem.MISSING, "is missing, although the application has " + (Files.exists(stamp) ? "run before" : "committed offsets in its consumer group"));
+    hasContent = found != null && hasContent(found);
+    if (found != null && !hasFiles() && Files.exists(stamp) && hasQuery(found, "query./")) throw problem(Hold.Problem.MISSING, "has been emptied");
+    if (hasContent && !clusterId.equals(found.getProperty("cluster", clusterId)))
+      throw problem(Hold.Problem.OTHER_CLUSTER, "belongs to another Kafka cluster, or to this one before it was built again");
+    if (hasContent && found.containsKey("start")) requireLatestCopy(found);
     record.clear();
     if (found != null) record.putAll(found);
     Object previous = record.put("host", host);
     record.put("cluster", clusterId);
     record.put("start", UUID.randomUUID().toString());
+    record.put("startedAt", Long.toString(System.currentTimeMillis()));
     // The stamp goes first: one that still says `moved` would refuse the new record.
     if (Files.exists(stamp)) writeStamp(record.getProperty("start"));
-    save();
+    write(record);
     return previous != null && !host.equals(previous);
   }
 
-  /** A host can have a checkpoint from an earlier stay of the application, or a copy that was made before its last start. */
+  private boolean hasFiles() throws IOException {
+    return storage.names().stream().anyMatch(name -> !name.contains(RECORD) && !name.startsWith(".fams-ops-"));
+  }
+
+  /** A query may keep its checkpoint outside this directory. */
+  private boolean hasContent(Properties found) throws IOException {
+    return hasQuery(found, "query.") || hasFiles();
+  }
+
+  /** Counts only queries that have committed a batch, and that the application still has. */
+  private static boolean hasQuery(Properties found, String prefix) {
+    return found.stringPropertyNames().stream()
+        .anyMatch(key -> key.startsWith(prefix) && key.endsWith("/:id") && !found.containsKey(key.replaceFirst("id$", "isNew"))
+            && !found.containsKey(key.replaceFirst("id$", "isUnused")));
+  }
+
+  /** A host can have a checkpoint from when the application last ran there, or a copy that was made before its last start. */
   private void requireLatestCopy(Properties found) throws Hold, IOException {
     String text = LocalFiles.read(stamp);
     String[] lines = text == null ? new String[0] : text.split("\n");
-    if (lines.length < 3 || !hasContent) return;
+    if (lines.length < 3) return;
+    if (lines[1].equals("failover"))
+      throw problem(Hold.Problem.LEFT_BEHIND, "is outdated: the other cluster has been the primary since it was written (deleting " + stamp + " accepts it)");
     if (lines[1].equals("lost") ? host.equals(found.getProperty("host")) : !lines[1].equals(found.getProperty("start")))
-      throw problem("is outdated: the application has run on another host since it was written or copied");
+      throw problem(Hold.Problem.OUTDATED, "is outdated: the application has run on another host since it was written or copied");
   }
 
   private void writeStamp(String start) throws IOException {
@@ -90,9 +147,9 @@ final class Checkpoint {
   /** Called regularly while the application runs. */
   void requireOwnership() throws Hold, IOException {
     Properties found = read();
-    if (found == null) throw problem("has been deleted");
+    if (found == null) throw problem(Hold.Problem.MISSING, "has been deleted");
     if (!host.equals(found.getProperty("host"))) throw new Hold(Hold.Cause.UNASSIGNED, found.getProperty("host") + " has taken over the checkpoint");
-    if (!hasContent) hasContent = storage.names().stream().anyMatch(name -> !name.contains(RECORD));
+    if (!hasContent) hasContent = hasContent(found);
     if (hasContent && !Files.exists(stamp)) writeStamp(found.getProperty("start"));
   }
 
@@ -103,10 +160,6 @@ final class Checkpoint {
     return entries;
   }
 
-  List<String> names() throws IOException {
-    return storage.names();
-  }
-
   synchronized void replaceSection(String prefix, Map<String, String> entries) throws Hold, IOException {
     if (section(prefix).equals(entries)) return;
     requireOwnership();
@@ -114,7 +167,7 @@ final class Checkpoint {
     record.keySet().removeIf(key -> key.toString().startsWith(prefix));
     entries.forEach((key, value) -> record.put(prefix + key, value));
     try {
-      save();
+      write(record);
     } catch (IOException e) {
       record.clear();
       record.putAll(before);
@@ -122,22 +175,27 @@ final class Checkpoint {
     }
   }
 
-  Hold problem(String predicate) {
-    return new Hold(Hold.Cause.CHECKPOINT, "the checkpoint " + location + " " + predicate);
+  private Hold problem(Hold.Problem problem, String predicate) {
+    return new Hold(problem, location, predicate);
   }
 
-  private Properties read() throws IOException {
-    String text = storage.read(RECORD);
+  /** The stored record; null if there is none. */
+  Properties read() throws IOException {
+    return recordIn(storage);
+  }
+
+  static Properties recordIn(Storage directory) throws IOException {
+    String text = directory.read(RECORD);
     if (text == null) return null;
     Properties found = new Properties();
     found.load(new StringReader(text));
     return found;
   }
 
-  private void save() throws IOException {
-    record.put("format", "1");
+  void write(Properties entries) throws IOException {
+    entries.put("format", "1");
     StringWriter text = new StringWriter();
-    record.store(text, "Written by fams-ops. Keep this file with the checkpoint.");
+    entries.store(text, "Written by fams-ops. Keep this file with the checkpoint.");
     storage.write(RECORD, text.toString());
   }
 }

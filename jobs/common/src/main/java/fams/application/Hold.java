@@ -1,5 +1,7 @@
 package fams.application;
 
+import java.util.Locale;
+
 /** A reason why the application must not work now. It is no fault of its code. */
 final class Hold extends Exception {
   private static final long serialVersionUID = 1;
@@ -14,10 +16,45 @@ final class Hold extends Exception {
     CHECKPOINT
   }
 
+  /** What is wrong with a checkpoint, which decides the remedy. The names are part of the state file too. */
+  enum Problem {
+    MISSING,
+    OUTDATED,
+    LEFT_BEHIND,
+    OTHER_CLUSTER,
+    OTHER_TOPIC,
+    SINK_AHEAD,
+    UNCLAIMED,
+    NOT_RESET,
+    UNKNOWN_FORMAT;
+
+    String label() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
   final Cause cause;
+  /** Null unless the cause is the checkpoint. */
+  final Problem problem;
+  /** The topic that the problem is about, or null. */
+  final String topic;
 
   Hold(Cause cause, String message) {
     super(message);
     this.cause = cause;
+    problem = null;
+    topic = null;
+  }
+
+  /** @param predicate completes `the checkpoint LOCATION` */
+  Hold(Problem problem, String location, String predicate) {
+    this(problem, null, location, predicate);
+  }
+
+  Hold(Problem problem, String topic, String location, String predicate) {
+    super("the checkpoint " + location + " " + predicate);
+    cause = Cause.CHECKPOINT;
+    this.problem = problem;
+    this.topic = topic;
   }
 }

@@ -42,11 +42,11 @@ public final class Launcher {
   final LaunchSettings settings;
   final Checkpoint checkpoint;
   final Generation generation;
+  final Versions versions;
   private final Status status;
-  private final Versions versions;
   private final Workload workload;
   private final Semaphore wakeUp = new Semaphore(0);
-  private volatile Hold hold;
+  volatile Hold hold;
   private volatile boolean isStopping;
   private volatile boolean isReady;
 
@@ -118,9 +118,10 @@ public final class Launcher {
       try {
         Assignment assignment = generation.assignment();
         assignment.require();
-        checkpoint.resetIfRequested(settings.runFile("reset"));
         String root = settings.get("sharedDirectory");
         if (!root.isEmpty() && !Files.isDirectory(Paths.get(root))) throw new IOException(root + " does not exist: is it mounted?");
+        checkpoint.resetIfRequested(settings.runFile("reset"), () -> workload.erase(checkpoint));
+        workload.prepare();
         boolean hadOtherHost = checkpoint.open(assignment.clusterId(), settings.usesSpark() && assignment.hasCommittedOffsets());
         setHold(null);
         if (hadOtherHost && settings.runsOnCluster()) Thread.sleep(TAKEOVER_MS);
@@ -171,7 +172,7 @@ public final class Launcher {
     }
   }
 
-  private interface Step {
+  interface Step {
     void run() throws Hold, IOException;
   }
 
@@ -288,7 +289,7 @@ public final class Launcher {
     thread.start();
   }
 
-  private static void say(String message) {
+  static void say(String message) {
     System.err.println(Timestamps.iso(System.currentTimeMillis()) + " fams-ops: " + message);
   }
 }

@@ -74,7 +74,9 @@ final class SparkProgram {
     List<String> pythonPath = new ArrayList<>();
     for (String part : new String[] {"code", "wheels"}) {
       if (!Files.isDirectory(settings.version().resolve(part))) continue;
-      prepend(conf, "spark.archives", zip(settings.version().resolve(part)).toUri() + "#" + part);
+      // What the program has written beside its code stays on this host; see templates/scripts/written-files.sh.
+      Path shipped = settings.version().resolve("shipped").resolve(part);
+      prepend(conf, "spark.archives", zip(Files.isDirectory(shipped) ? shipped : settings.version().resolve(part)).toUri() + "#" + part);
       pythonPath.add(part);
     }
     for (Path library : LocalFiles.list(Paths.get(settings.get("pyspark")))) {

@@ -20,11 +20,15 @@ final class Versions {
     trial = settings.runFile("trial");
   }
 
+  String current() {
+    return directory.getFileName().toString();
+  }
+
   /** A version that has started on an idle topic may still fail at its first record, so the earlier ones stay. */
   void markReady() throws IOException {
     if (Files.exists(directory.resolve("proven"))) markProven();
     if (isReady) return;
-    String name = directory.getFileName().toString();
+    String name = current();
     String text = LocalFiles.read(fallbacks());
     List<String> names = new ArrayList<>(Arrays.asList(text == null ? new String[0] : text.split("\n")));
     names.remove(name);

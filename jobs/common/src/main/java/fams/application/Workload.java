@@ -20,6 +20,14 @@ interface Workload {
     return false;
   }
 
+  /** Deletes the application's state for a reset. */
+  default void erase(Checkpoint checkpoint) throws IOException {
+    checkpoint.eraseDirectory();
+  }
+
+  /** Changes the checkpoint as requested, before it is opened. */
+  default void prepare() throws Hold, IOException {}
+
   /** Does the periodic work that needs Kafka or the storage. */
   default void synchronize() throws Hold, IOException {}
 

@@ -1,11 +1,14 @@
 package fams.application;
 
+import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.Paths;
+import java.nio.file.attribute.FileTime;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -26,6 +29,45 @@ public class CheckpointTest {
     before.requireOwnership();
     LocalFiles.replace(stamp, (start == null ? LocalFiles.read(stamp) : dir + "\n" + start + "\n") + "moved\n", false);
     return new Checkpoint(new DirectoryStorage(dir), dir.toString(), "a", stamp);
+  }
+
+  private String decide(String record, boolean hasState, boolean hasOffsets, String stamp, String reset) throws Exception {
+    Path dir = folder.newFolder().toPath();
+    Path run = folder.newFolder().toPath();
+    if (!record.equals("-"))
+      LocalFiles.replace(dir.resolve(Checkpoint.RECORD), String.format("cluster=%s%nhost=%s%nstart=%s%nstartedAt=%s%n", (Object[]) record.split("/")), false);
+    if (hasState) Files.createFile(dir.resolve("state"));
+    if (!stamp.equals("-")) LocalFiles.replace(run.resolve("stamp"), dir + "\n" + stamp.replace('/', '\n') + "\n", false);
+    if (!reset.equals("-")) LocalFiles.replace(run.resolve("reset"), dir + "\n" + reset.replace('/', '\n') + "\n", false);
+    Checkpoint checkpoint = new Checkpoint(new DirectoryStorage(dir), dir.toString(), "a", run.resolve("stamp"));
+    checkpoint.resetIfRequested(run.resolve("reset"), checkpoint::eraseDirectory);
+    assertFalse(Files.exists(run.resolve("reset")));
+    try {
+      checkpoint.open("c", hasOffsets);
+      return Files.exists(dir.resolve("state")) ? "resumes" : "starts-empty";
+    } catch (Hold hold) {
+      return hold.problem.label();
+    }
+  }
+
+  @Test
+  public void decidesAsTheTableSays() throws Exception {
+    for (String row : Files.readAllLines(Paths.get("../common/src/test/resources/launcher-decisions.txt"))) {
+      String[] cells = row.split(" +");
+      if (!row.startsWith("#")) assertEquals(row, cells[5], decide(cells[0], cells[1].equals("yes"), cells[2].equals("yes"), cells[3], cells[4]));
+    }
+  }
+
+  @Test
+  public void aResetRequestOfTheEarlierFormatCountsFromWhenItWasWritten() throws Exception {
+    for (long writtenAt : new long[] {1000, System.currentTimeMillis() + 600_000}) {
+      Checkpoint checkpoint = movedCheckpoint("b", null);
+      Path request = folder.newFile().toPath();
+      LocalFiles.replace(request, checkpoint.location() + "\n", false);
+      Files.setLastModifiedTime(request, FileTime.fromMillis(writtenAt));
+      checkpoint.resetIfRequested(request, checkpoint::eraseDirectory);
+      assertEquals(writtenAt == 1000, checkpoint.storage().names().contains("state"));
+    }
   }
 
   @Test

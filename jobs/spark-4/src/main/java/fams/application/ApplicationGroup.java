@@ -1,7 +1,12 @@
 package fams.application;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
@@ -26,9 +31,12 @@ final class ApplicationGroup implements Assignment {
   private static final String TIMEOUT_MS = "8000";
   private final String name;
   private final Properties client;
+  /** The brokers' other addresses, separated by commas. */
+  private final String advertised;
   private Admin admin;
 
-  ApplicationGroup(String name, Properties client) {
+  ApplicationGroup(String name, Properties client, String advertised) {
+    this.advertised = advertised;
     this.name = name;
     this.client = client;
     client.put("client.id", "fams-ops-" + name);
@@ -75,6 +83,23 @@ final class ApplicationGroup implements Assignment {
     await(admin().alterConsumerGroupOffsets(name, offsets).all());
   }
 
+  /** Goes by the hosts alone, because the cluster has several listeners. */
+  boolean mayBeThisCluster(String servers) {
+    String own = client.getProperty("bootstrap.servers");
+    try {
+      List<InetAddress> theirs = servers.equals(own) ? List.of() : addressesOf(servers);
+      return theirs.isEmpty() || theirs.stream().anyMatch(InetAddress::isLoopbackAddress) || !Collections.disjoint(theirs, addressesOf(own + "," + advertised));
+    } catch (UnknownHostException e) {
+      return true;
+    }
+  }
+
+  private static List<InetAddress> addressesOf(String servers) throws UnknownHostException {
+    List<InetAddress> addresses = new ArrayList<>();
+    for (String server : servers.split(",")) addresses.addAll(List.of(InetAddress.getAllByName(server.trim().replaceAll("^\\w+://|:\\d+$", ""))));
+    return addresses;
+  }
+
   /** Leaves out topics that this cluster does not show, such as those of a source that reads another cluster. */
   Map<String, String> topicIds(Collection<String> topics) throws Hold {
     Map<String, String> ids = new HashMap<>();
@@ -88,9 +113,9 @@ final class ApplicationGroup implements Assignment {
     return ids;
   }
 
-  /** The last stable offsets, because a query that reads only committed records cannot get further. */
-  Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions) throws Hold {
-    var request = partitions.stream().collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.latest()));
+  /** The latest are the last stable offsets, because a query that reads only committed records cannot get further. */
+  Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec which) throws Hold {
+    var request = partitions.stream().collect(Collectors.toMap(partition -> partition, partition -> which));
     var offsets = await(admin().listOffsets(request, new ListOffsetsOptions(IsolationLevel.READ_COMMITTED)).all());
     return offsets.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().offset()));
   }

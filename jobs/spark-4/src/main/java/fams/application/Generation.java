@@ -15,10 +15,14 @@ import scala.Option;
 final class Generation {
   private final LaunchSettings settings;
   final ApplicationGroup group;
+  final Places places;
 
   Generation(LaunchSettings settings) throws IOException {
     this.settings = settings;
-    group = new ApplicationGroup(settings.get("name"), LaunchSettings.load(Paths.get(System.getenv("FAMS_OPS_KAFKA_PROPERTIES"))));
+    group = new ApplicationGroup(settings.get("name"), LaunchSettings.load(Paths.get(System.getenv("FAMS_OPS_KAFKA_PROPERTIES"))), settings.get("advertised"));
+    String location = settings.get("checkpoint");
+    HadoopStorage.Client bucket = location.startsWith("/") ? null : HadoopStorage.clientFor(location, storageProperties(settings));
+    places = new Places(location, settings.version().resolve("code").toString(), settings.get("workingDirectory"), bucket);
   }
 
   Assignment assignment() {
@@ -26,11 +30,10 @@ final class Generation {
   }
 
   Storage storage() {
-    String location = settings.get("checkpoint");
-    return location.startsWith("/") ? new DirectoryStorage(Paths.get(location)) : new HadoopStorage(location, storageProperties(settings));
+    return places.storageAt(settings.get("checkpoint"));
   }
 
-  Workload sparkWorkload(Launcher launcher) {
+  Workload sparkWorkload(Launcher launcher) throws IOException {
     return Queries.create(launcher);
   }
 

@@ -2,6 +2,8 @@ package fams.application;
 
 import fams.streaming.Json;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -18,30 +20,50 @@ import org.apache.spark.sql.streaming.StreamingQueryProgress;
 final class Queries implements Workload {
   /** Time for the application to start its next query, or to report the failure of one with its own stack trace. */
   private static final long GRACE_MS = 2000;
+  /** How long a new query waits for those that have a restored checkpoint. */
+  private static final long NEXT_QUERY_MS = 60_000;
   private static final long POLL_MS = 50;
   /** Null on executors. */
   private static volatile Queries instance;
 
   private final Launcher launcher;
+  private final Places places;
   private final QueryRecords records;
+  private final QueryReport report;
+  private final CheckpointChanges changes;
   /** By checkpoint, so that a query that the application starts again replaces its earlier run. */
   private final Map<String, Query> queries = new ConcurrentHashMap<>();
   private volatile List<String> unused = List.of();
   private volatile long lastStartMs;
   private volatile boolean isDraining;
 
-  private Queries(Launcher launcher) {
+  private Queries(Launcher launcher) throws IOException {
     this.launcher = launcher;
     records = new QueryRecords(launcher.checkpoint, launcher.generation.group);
+    places = launcher.generation.places;
+    report = new QueryReport(launcher.settings.runFile("queries"));
+    changes = new CheckpointChanges(launcher.checkpoint, places);
   }
 
-  static Queries create(Launcher launcher) {
+  static Queries create(Launcher launcher) throws IOException {
     instance = new Queries(launcher);
     return instance;
   }
 
   static Queries instance() {
     return instance;
+  }
+
+  @Override
+  public void erase(Checkpoint checkpoint) throws IOException {
+    changes.erase();
+  }
+
+  @Override
+  public void prepare() throws Hold, IOException {
+    changes.apply(launcher.settings.runFile("changes"));
+    changes.discardBatchesOfOtherVersion(launcher.versions.current());
+    report.readAll(launcher.checkpoint.read(), places);
   }
 
   private static Query at(Path checkpoint) {
@@ -51,12 +73,27 @@ final class Queries implements Workload {
   /** While the application stops, this never returns, and the batch is not planned. */
   static void beforeBatch(Path checkpoint) {
     Query query = at(checkpoint);
-    if (query != null && instance.isDraining) park(query);
+    if (query == null || query.logsOffsetsLast()) return;
+    if (!instance.isDraining) instance.require(query, () -> {
+      boolean mayStartOthers = Launcher.workingMs() - instance.lastStartMs < NEXT_QUERY_MS;
+      if (query.batchId < 0 && !query.hasTemporaryCheckpoint()) instance.records.requireNoUnclaimed(query, instance.places, mayStartOthers);
+      instance.records.requireSameTopics(query);
+    });
+    if (instance.isDraining) park(query);
   }
 
   static void afterBatch(Path checkpoint, long batchId) {
     Query query = at(checkpoint);
-    if (query != null) query.onCommitted(batchId);
+    if (query == null) return;
+    try {
+      query.onCommitted(batchId);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    if (!instance.isDraining || !query.logsOffsetsLast()) return;
+    // The tasks of a continuous query do not wait for this thread, and Spark's shutdown does.
+    if (query.isContinuous()) query.isParked = true;
+    else park(query);
   }
 
   private static void park(Query query) {
@@ -64,8 +101,16 @@ final class Queries implements Workload {
     new Semaphore(0).acquireUninterruptibly();
   }
 
+  /** Spark only logs the exception of a listener, and would run the query unchecked. */
   void onStarted(UUID id) {
-    Query query = new Query(((StreamingQueryWrapper) SparkSession.active().streams().get(id)).streamingQuery(), launcher.checkpoint.location());
+    try {
+      admit(new Query(((StreamingQueryWrapper) SparkSession.active().streams().get(id)).streamingQuery(), places, launcher.generation.group));
+    } catch (IOException | RuntimeException e) {
+      launcher.fail("cannot check the checkpoint of a query: " + Status.rootCauseOf(e), Status.stackTraceOf(e));
+    }
+  }
+
+  private void admit(Query query) {
     lastStartMs = Launcher.workingMs();
     queries.values().removeIf(other -> !other.execution.isActive() && other.hasTemporaryCheckpoint());
     queries.put(query.root.toUri().getPath(), query);
@@ -73,13 +118,29 @@ final class Queries implements Workload {
     boolean isShared = !"file".equals(query.root.toUri().getScheme()) || !shared.isEmpty() && query.root.toUri().getPath().startsWith(shared + "/");
     if (launcher.settings.runsOnCluster() && !isShared && !query.hasTemporaryCheckpoint())
       launcher.fail("the checkpoint " + query.root + " is on the local disk of each host. Set checkpointLocation to $FAMS_OPS_CHECKPOINT or a directory below it", "");
+    require(query, () -> {
+      records.requireIntact(query, report.lastBatchOf(query.id()));
+      query.skipped = records.countDeletedUnread(query);
+      query.alignSink();
+      if (!query.hasTemporaryCheckpoint()) records.register(query, launcher.versions.current());
+      launcher.checkpoint.replaceSection(CheckpointChanges.VERSION, Map.of("", launcher.versions.current()));
+    });
+    query.isCleared = true;
+    if (isDraining) park(query);
+  }
+
+  /** Waits while Kafka is unavailable, and holds the application if its checkpoint fails the check. */
+  private void require(Query query, Launcher.Step check) {
     for (;;) {
       try {
-        records.requireIntact(query);
-        if (!isDraining) return;
-        park(query);
+        check.run();
+        return;
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
       } catch (Hold reason) {
         if (reason.cause != Hold.Cause.CHECKPOINT) {
+          if (isDraining) park(query);
+          if (!query.execution.isActive()) throw new UncheckedIOException(new InterruptedIOException("the query was stopped"));
           pause(GRACE_MS);
           continue;
         }
@@ -130,22 +191,32 @@ final class Queries implements Workload {
   @Override
   public void synchronize() throws Hold, IOException {
     if (queries.isEmpty()) return;
-    records.synchronize(queries.values().stream().filter(query -> !query.isParked || !query.offsets().isEmpty()).toList());
-    unused = records.unusedPlaces(queries.values());
+    List<Query> cleared = queries.values().stream().filter(query -> query.isCleared).toList();
+    boolean isComplete = !isDraining && phase() != Phase.STARTING;
+    try {
+      if (isComplete) records.markUnused(launcher.versions.current());
+      records.synchronize(cleared);
+    } finally {
+      report.update(launcher.checkpoint.section(""), cleared.stream().filter(query -> !query.hasTemporaryCheckpoint()).toList());
+    }
+    if (records.hasChangedTopics) launcher.versions.markProven();
+    if (isComplete) launcher.checkpoint.replaceSection(Checkpoint.RESET, Map.of());
+    unused = records.unusedLocations(queries.values(), places);
   }
 
   @Override
   public void describe(Json state) {
     state.raw("queries", active().stream().map(query -> query.describe().toString()).collect(Collectors.joining(",", "[", "]")));
-    List<String> places = unused;
-    if (!places.isEmpty()) state.put("unusedCheckpoint", launcher.checkpoint.location() + places.get(0));
+    Hold hold = launcher.hold;
+    if (hold != null && hold.problem != null) state.put("problem", hold.problem.label()).put("topic", hold.topic);
+    unused.stream().findFirst().ifPresent(location -> state.put("unusedCheckpoint", location));
   }
 
   @Override
   public void drain(long timeoutMs) throws InterruptedException {
     isDraining = true;
     long deadlineMs = Launcher.workingMs() + timeoutMs;
-    while (Launcher.workingMs() < deadlineMs && active().stream().anyMatch(query -> !query.isParked && query.execution.status().isTriggerActive()))
+    while (Launcher.workingMs() < deadlineMs && active().stream().anyMatch(query -> !query.isParked && (query.isContinuous() || query.execution.status().isTriggerActive())))
       Thread.sleep(POLL_MS);
     try {
       synchronize();
