@@ -30,10 +30,12 @@ export default class Failover extends BaseCommand<typeof Failover, FailoverResul
 
   protected override async act({ flags }: CommandInput<typeof Failover>, flow: FlowOptions): Promise<Outcome<FailoverResult>> {
     const { failover } = await import('../mirror/flows/failover.js');
+    const { failoverFeatureOf } = await import('../registry/flows.js');
     return failover({
       ...flow,
       mode: flags.abort ? 'abort' : flags['source-lost'] ? 'source-lost' : 'planned',
       allow: toRiskNames(flags.allow),
+      participantOf: failoverFeatureOf,
       planOnly: flags.plan,
       showPlan: (plan) => {
         for (const text of failoverLines(plan)) flow.sink({ kind: 'note', text });

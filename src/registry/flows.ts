@@ -18,6 +18,12 @@ import { readMirrorSummary, type MirrorSummary } from '../mirror/flows/summary.j
 import { supplyMirrorStatus } from '../mirror/flows/verify.js';
 import type { ProvisionParticipant, ProvisionRequest } from '../run/participants.js';
 import { INTERNAL_FEATURE_TOPICS, isCreatedByFeature } from './plan.js';
+import { checkpointSourcesOf } from '../applications/flows/backup.js';
+import { checkpointsOf, isStandby } from '../applications/flows/checkpoints.js';
+import { failoverParticipantOf } from '../applications/flows/failover.js';
+import { findApplicationOfGroup } from '../applications/flows/group-owner.js';
+import { planCheckpointRestores } from '../applications/flows/restore.js';
+import type { FailoverParticipantOf } from '../mirror/flows/failover/participant.js';
 
 /** Each sees the stages of those before it. */
 export const provisionParticipantsOf = (request: ProvisionRequest): readonly ProvisionParticipant[] => [
@@ -58,10 +64,18 @@ export const featureHealthOf = (outcome: Parameters<typeof connectHealthOf>[0]):
 /** Notes of `destroy` on what stays outside the hosts. */
 export const featureLeftoversOf = abandonedByConnectors;
 
+/** Carries state that belongs with the mirrored topics to the new primary. */
+export const failoverFeatureOf: FailoverParticipantOf = (target, source) =>
+  failoverParticipantOf(checkpointsOf(target), source === null ? [] : checkpointsOf(source));
+
+export const findGroupOwner = findApplicationOfGroup;
+
 /** Saves and restores state that belongs with the records of topics. */
 export const BACKUP_FEATURES: BackupFeatures = {
   internalTopics: INTERNAL_FEATURE_TOPICS,
   backupParticipantOf: connectBackupOf,
+  checkpointSourcesOf,
+  checkpointRestorerOf: (hosts) => (context) => planCheckpointRestores(isStandby(hosts) ? [] : checkpointsOf(hosts), context),
   restoreParticipantOf: (resolved, live, ids, options) => async (manifest, topics, scope) => {
     const unfinished = topics.filter(({ isFinished }) => !isFinished).map(({ name }) => [name, ids.topics.get(name)] as const);
     const notes = await checkStandbyBeforeRestore(resolved, new Map(unfinished), options);

@@ -1,4 +1,7 @@
 // Runs the real backup and restore flows against an in-memory cluster and a real directory.
+import { checkpointSourceOf } from '../../src/applications/flows/backup.js';
+import { planCheckpointRestores } from '../../src/applications/flows/restore.js';
+import type { ApplicationCheckpoint } from '../../src/applications/model/checkpoint.js';
 import { openBackupForRestore } from '../../src/backup/live/rebuild.js';
 import { parseRestoreRecords, renderRestoreRecords } from '../../src/backup/model/restore-record.js';
 import { AppError, errorMessageOf } from '../../src/errors/app-error.js';
@@ -15,7 +18,7 @@ import { resolvedCluster } from '../support/fixtures/evidence.js';
 import { instantClock } from '../support/fakes/instant-clock.js';
 import { kraftCluster } from '../support/fixtures/kraft-facts.js';
 import { InterceptedDirectory } from './file-system.js';
-import { memoryAdmin, notModelled } from './memory-admin.js';
+import { memoryAdmin, notModelled, type Transport } from './memory-admin.js';
 import type { MemoryCluster } from './memory-cluster.js';
 import { SimulatedProcess, type Interruptions } from './process.js';
 import type { BackupStep } from './steps.js';
@@ -32,7 +35,9 @@ export interface Exit<R> {
 }
 
 export type BackupFlags = Pick<BackupOptions, 'topics' | 'exclude' | 'keepMs' | 'checkEveryMs' | 'allowDataLoss'>;
-export type RestoreFlags = Partial<Pick<RestoreOptions, 'topics' | 'exclude' | 'copy' | 'allowDataLoss' | 'as' | 'until' | 'staging'>>;
+export type RestoreFlags = Partial<
+  Pick<RestoreOptions, 'topics' | 'exclude' | 'copy' | 'allowDataLoss' | 'as' | 'until' | 'staging' | 'applications' | 'showPlan'>
+>;
 
 const KAFKA_4 = kraftCluster({ hosts: ['10.0.0.1', '10.0.0.2', '10.0.0.3'] }).resolved;
 const KAFKA_08 = resolvedCluster({ topics: [] });
@@ -61,6 +66,7 @@ export class Commands {
   /** How far its clock is ahead of the cluster's. */
   clockAheadMs = 0;
   participant = NO_BACKUP_PARTICIPANT;
+  applications: (send: Transport) => readonly ApplicationCheckpoint[] = () => [];
   readonly directory: InterceptedDirectory;
   readonly isForeign: boolean;
   private readonly cluster: MemoryCluster;
@@ -98,12 +104,13 @@ export class Commands {
       const options = {
         ...flowOptions(process.signal),
         ...defaults,
+        applications: [],
+        showPlan: () => undefined,
         ...flags,
         dir: this.directory.path,
         planOnly: false,
-        showPlan: () => undefined,
       };
-      const observe = (): Promise<RestoreTarget> => Promise.resolve(targetOf(into, process));
+      const observe = (): Promise<RestoreTarget> => Promise.resolve(targetOf(into, process, this.applications(process.send)));
       return restoreInto(await openBackupForRestore(this.directory.path, options.allowDataLoss), options, {
         observe,
         underLock: async (_, work) => work(await observe()),
@@ -150,6 +157,7 @@ export class Commands {
       isLegacy: cluster.isLegacy,
       internalTopics: [],
       participant: this.participant,
+      ...(!isForeign && { checkpoints: this.applications(send).map(checkpointSourceOf) }),
       // A foreign cluster's metadata has no configs.
       metadata: async () => {
         const metadata = await admin.metadata();
@@ -175,16 +183,22 @@ export class Commands {
   }
 }
 
-function targetOf(cluster: MemoryCluster, { send, signal }: SimulatedProcess): RestoreTarget {
+function targetOf(
+  cluster: MemoryCluster,
+  { send, signal }: SimulatedProcess,
+  applications: readonly ApplicationCheckpoint[],
+): RestoreTarget {
   const [admin, clock, metadata] = [memoryAdmin(cluster, send), instantClock(), cluster.metadata()];
   const live = { signal, isReachable: () => true, session: notModelled, dial: notModelled };
   return {
     sink: () => undefined,
     clock,
     participant: connectRestoreOf(KAFKA_4, live),
+    planCheckpoints: (context) => planCheckpointRestores(applications, context),
     resolved: cluster.isLegacy ? KAFKA_08 : KAFKA_4,
     live,
     admin,
+    facts: new Map(),
     retrier: new Retrier(admin, signal, clock),
     metadata: { ...metadata, topics: metadata.topics.map((topic) => ({ ...topic, inherited: cluster.defaults })) },
     defaults: cluster.defaults,

@@ -75,12 +75,21 @@ class HistoryRun {
   }
 }
 
-/** @param stopsAt whether a violation of this rule ends the history */
-export async function runHistory(history: History, stopsAt: (rule: string) => boolean = () => true): Promise<World> {
+/** @param work gets the path of a backup directory that does not exist yet */
+export async function inTemporaryDirectory<T>(work: (dir: string) => Promise<T>): Promise<T> {
   const root = mkdtempSync(join(TEMPORARY_DIR, 'fams-ops-model-'));
-  const world = new World(history, join(root, 'backup'));
-  const run = new HistoryRun(world);
   try {
+    return await work(join(root, 'backup'));
+  } finally {
+    rmSync(root, { recursive: true, force: true });
+  }
+}
+
+/** @param stopsAt whether a violation of this rule ends the history */
+export function runHistory(history: History, stopsAt: (rule: string) => boolean = () => true): Promise<World> {
+  return inTemporaryDirectory(async (dir) => {
+    const world = new World(history, dir);
+    const run = new HistoryRun(world);
     await world.commands.directory.during(async () => {
       for (const step of history.steps) {
         await run.apply(step);
@@ -89,7 +98,5 @@ export async function runHistory(history: History, stopsAt: (rule: string) => bo
       await run.recover();
     });
     return world;
-  } finally {
-    rmSync(root, { recursive: true, force: true });
-  }
+  });
 }

@@ -85,22 +85,22 @@ export interface History {
   readonly steps: readonly Step[];
 }
 
-const weighted = <T>(...choices: readonly (readonly [number, fc.Arbitrary<T>])[]): fc.Arbitrary<T> =>
+export const weighted = <T>(...choices: readonly (readonly [number, fc.Arbitrary<T>])[]): fc.Arbitrary<T> =>
   fc.oneof(...choices.map(([weight, arbitrary]) => ({ weight, arbitrary })));
 
 /** Fields that are present once in `times`, and shrink to absent. */
-const oneIn = <T extends object>(times: number, fields: fc.Arbitrary<T>): fc.Arbitrary<Partial<T>> =>
+export const oneIn = <T extends object>(times: number, fields: fc.Arbitrary<T>): fc.Arbitrary<Partial<T>> =>
   fc.oneof({ withCrossShrink: true }, { weight: times - 1, arbitrary: fc.constant({}) }, { weight: 1, arbitrary: fields });
 
 const merged = <A extends object, B extends object>(a: fc.Arbitrary<A>, b: fc.Arbitrary<B>): fc.Arbitrary<A & B> =>
   fc.tuple(a, b).map(([first, second]) => ({ ...first, ...second }));
 
-const withOptions = <T extends object>(step: fc.Arbitrary<T>, ...options: readonly fc.Arbitrary<Partial<T>>[]): fc.Arbitrary<T> =>
+export const withOptions = <T extends object>(step: fc.Arbitrary<T>, ...options: readonly fc.Arbitrary<Partial<T>>[]): fc.Arbitrary<T> =>
   options.reduce<fc.Arbitrary<T>>(merged, step);
 
 const { constantFrom: oneOf, record } = fc;
-const upTo = (max: number): fc.Arbitrary<number> => fc.noBias(fc.integer({ min: 1, max }));
-const keys = oneOf('a', 'a b', 'ab c', 'A b', 'c d e', 'B C a', 'abc de a b', 'd D f', 'abc abc def def abc def abc def');
+export const upTo = (max: number): fc.Arbitrary<number> => fc.noBias(fc.integer({ min: 1, max }));
+export const keys = oneOf('a', 'a b', 'ab c', 'A b', 'c d e', 'B C a', 'abc de a b', 'd D f', 'abc abc def def abc def abc def');
 
 function clusterSteps(topic: fc.Arbitrary<TopicName>, isDuringRun: boolean): fc.Arbitrary<ClusterStep> {
   const partition = oneOf(0, 0, 1, 2);

@@ -3,6 +3,7 @@ import { mirrorChecks } from '../../src/mirror/checks/mirror.js';
 import { mirrorSource } from '../../src/mirror/checks/source.js';
 import { decideFailover } from '../../src/mirror/flows/failover/decide.js';
 import type { FailoverMode, FailoverReport } from '../../src/mirror/flows/failover/decision.js';
+import type { FailoverParticipant } from '../../src/mirror/flows/failover/participant.js';
 import type { PairMember, Pause, StoppedMember, Wait } from '../../src/mirror/model/member.js';
 import { readMirrorStatus } from '../../src/mirror/checks/status.js';
 import { AppError, throwIfRefused } from '../../src/errors/app-error.js';
@@ -178,10 +179,11 @@ export async function verify(
 export async function failover(
   { pairMembers, pause, wait, allow }: Command,
   mode: FailoverMode,
-  onRun: () => void,
+  participant: FailoverParticipant,
+  onRun: (plan: FailoverReport) => void,
 ): Promise<FailoverReport> {
-  const { plan: report, run } = await decideFailover(...pairMembers(), mode, { allow, pause, onProgress: () => undefined });
+  const { plan: report, run } = await decideFailover(...pairMembers(), mode, { allow, pause, participant, onProgress: () => undefined });
   if (run === null) return report;
-  onRun();
+  onRun(report);
   return run({ allow, wait, pause, now: () => 0, step: (_title, work) => work() });
 }

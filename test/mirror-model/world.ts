@@ -1,5 +1,7 @@
 // Two simulated clusters with producers and consumers, the real provision, verify and failover, and the invariants.
 import assert from 'node:assert/strict';
+import { failoverParticipantOf } from '../../src/applications/flows/failover.js';
+import type { ApplicationCheckpoint } from '../../src/applications/model/checkpoint.js';
 import type { FailoverMode, FailoverReport } from '../../src/mirror/flows/failover/decision.js';
 import type { Pause, Wait } from '../../src/mirror/model/member.js';
 import { AppError } from '../../src/errors/app-error.js';
@@ -36,6 +38,9 @@ export class World {
   readonly damagedTopics = new Set<string>();
   /** The moments in the last command. */
   ticks = 0;
+  applicationsOn: (cluster: SimulatedCluster, tick: () => void) => readonly ApplicationCheckpoint[] = () => [];
+  /** Called before a failover acts. */
+  onFailover: (plan: FailoverReport) => void = () => undefined;
   private seed: number;
   private nextId = 0;
   /** Every record that a cluster has accepted, by partition name. It counts as acknowledged once it is committed. */
@@ -206,9 +211,16 @@ export class World {
     fault: Fault | null = null,
     allow: readonly RiskName[] = [],
   ): Promise<FailoverReport | Error> {
-    return this.command(cluster, fault, allow, (command) =>
-      flows.failover(command, mode, () => void (this.hasDeclaredLoss ||= mode === 'source-lost')),
-    );
+    return this.command(cluster, fault, allow, (command) => {
+      const participant = failoverParticipantOf(
+        this.applicationsOn(cluster, command.tick),
+        this.applicationsOn(this.peerOf(cluster), command.tick),
+      );
+      return flows.failover(command, mode, participant, (plan) => {
+        this.hasDeclaredLoss ||= mode === 'source-lost';
+        this.onFailover(plan);
+      });
+    });
   }
 
   /** Stops the producers, and lets the mirror copy what it can. */

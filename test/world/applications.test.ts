@@ -1,8 +1,9 @@
-// Random histories of one application: moves, removals, changes of the storage, lost hosts that return, and runs that are killed.
-// Invariants: two copies never work at once; no copy begins a new checkpoint after one has had content, or goes on with an old one; and a complete run leaves nothing
-// to do. The plan is the real one; the hosts, the launcher and the assignments are modelled here.
+// Random histories of one application: moves, removals, resets, changes of the storage, lost hosts that return, and runs that are killed.
+// Invariants: two copies work at once only after a plan has warned of it; a copy starts without state only after a reset, and never with an
+// old checkpoint; and a complete run leaves nothing to do. The plan is the real one; the hosts and the assignments are modelled here.
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { applicationPathsOf } from '../../src/applications/model/paths.js';
+import { applicationPathsOf, checkpointOf } from '../../src/applications/model/paths.js';
 import { relocateApplications } from '../../src/applications/model/placement.js';
 import { certificateNameOf } from '../../src/applications/model/principals.js';
 import type { Assignments } from '../../src/applications/plan/assignments.js';
@@ -18,6 +19,10 @@ import { declaredSoftwareVersions } from '../../src/run/assumed.js';
 import { clusterWith, HOSTS } from '../support/applications/fixtures.js';
 import { fileOf, freshHost, runningService } from '../support/fixtures/facts.js';
 import { Random } from './random.js';
+import { formatResetRequest } from '../../src/applications/model/changes.js';
+import { applicationsOf } from '../../src/applications/model/settings.js';
+import { parseStamp } from '../../src/applications/model/stamp.js';
+import { decideStart, type CheckpointRecord } from './launcher.js';
 
 const SEEDS = Array.from({ length: process.env['FAMS_OPS_FULL'] === '1' ? 400 : 20 }, (_, i) => i + 1);
 const COMPONENT = 'app-totals';
@@ -28,9 +33,10 @@ interface Machine {
   isInstalled: boolean;
   /** The files that its process has loaded; null if it is stopped. */
   process: { readonly fingerprint: string; readonly checkpoint: string } | null;
-  /** A copy that has lost its assignment on an unreachable host works until its lease has ended. */
+  /** A copy that has lost its assignment on an unreachable host works until its lease has ended, or it reaches Kafka 4. */
   isWorking: boolean;
   stamp: string | null;
+  reset: string | null;
 }
 
 class History {
@@ -41,8 +47,13 @@ class History {
   private cluster: Cluster;
   private security: CredentialsAndAcls = EMPTY_SECURITY_STATE;
   private znode: string | null = null;
-  /** The checkpoints with content, by place: the address of their last user, and how often the application had taken one by then. */
-  private readonly checkpoints = new Map<string, { readonly lastUser: string; readonly version: number }>();
+  /** The checkpoints with content, by place. A start id is the number of starts by then. */
+  private readonly checkpoints = new Map<string, CheckpointRecord>();
+  /** Whether a reset was confirmed since the last start. `unseen`: a later `launch` could not reach the host with the request. */
+  private pendingReset: 'none' | 'seen' | 'unseen' = 'none';
+  /** Whether a `launch` since the last start could not reach the assigned host. */
+  private hasLostItsHost = false;
+  private hasWarnedOfTwoCopies = false;
   private version = 0;
 
   constructor(kafka: History['kafka']) {
@@ -55,6 +66,7 @@ class History {
       process: null,
       isWorking: false,
       stamp: null,
+      reset: null,
     }));
   }
 
@@ -70,12 +82,16 @@ class History {
     const resolved = resolveCluster(cluster, declaredSoftwareVersions(cluster), facts);
     const isAssigned = this.machines.some((machine) => this.isAssigned(machine));
     this.isForgotten ||= !isAssigned && this.machines.some(({ stamp, isReachable }) => stamp !== null && !isReachable);
+    this.hasLostItsHost ||= this.machines.some((machine) => !machine.isReachable && this.isAssigned(machine));
     const assignments: Assignments =
       this.kafka === '4.4.0'
         ? { kind: 'acls', security: this.security }
         : { kind: 'znodes', addresses: new Map(this.znode === null ? [] : [['totals', this.znode]]) };
-    const { stages, refusals } = planApplications(resolved, facts, assignments, {});
+    const { stages, refusals, notes } = planApplications(resolved, facts, assignments, {});
     if (refusals.length > 0) return null;
+    this.hasWarnedOfTwoCopies ||= notes.some((note) => note.includes('may still run on its previous host'));
+    if (this.pendingReset === 'seen' && this.machines.some(({ reset, isReachable }) => reset !== null && !isReachable))
+      this.pendingReset = 'unseen';
     const [deployed] = deployedApplicationsOf(resolved, facts);
     for (const machine of reachable) machine.isInstalled ||= machine.host.name === deployed?.host?.host;
     const actions = stages.flatMap((stage) => stage.actions);
@@ -87,16 +103,32 @@ class History {
     return actions;
   }
 
+  /** `applications reset`, which leaves its request for the next start. */
+  reset(): void {
+    const [application] = applicationsOf(this.cluster);
+    const target = this.machines.find(({ host, isReachable }) => isReachable && host.name === application?.host);
+    if (application === undefined || target === undefined) return;
+    const request = formatResetRequest(checkpointOf(application, this.cluster, target.host), {
+      start: parseStamp(target.stamp)?.isMoved === false ? (parseStamp(target.stamp)?.start ?? '') : '',
+      at: this.version,
+    });
+    for (const machine of this.machines.filter(({ isReachable }) => isReachable))
+      Object.assign(machine, { process: null, isWorking: false, stamp: null, reset: null });
+    target.reset = request;
+    this.pendingReset = this.machines.some(({ stamp }) => stamp !== null) ? 'unseen' : 'seen';
+  }
+
   private apply(action: Action, machine: Machine, checkpoint: string): void {
     if (action.kind === 'service-start' || action.kind === 'service-restart')
       machine.process = { fingerprint: action.service.fingerprint, checkpoint };
     if (action.kind === 'service-stop') machine.process = null;
     if (action.kind.startsWith('service-')) machine.isWorking = false;
     if (action.kind === 'file') machine.stamp = action.text.trim();
+    if (action.kind === 'application-requests') machine.reset = action.reset;
     if (action.kind === 'application-uninstall') {
       expect(machine.process).toBeNull();
       machine.isInstalled = false;
-      if (!action.keepsStamp) machine.stamp = null;
+      if (!action.keepsStamp) Object.assign(machine, { stamp: null, reset: null });
     }
     const { acls, managedUsers } = this.security;
     if (action.kind === 'user-rights') {
@@ -123,49 +155,86 @@ class History {
 
   /** The operator copies the newest checkpoint to the local disk of this host. */
   copyCheckpointTo({ host }: Machine): void {
-    const newest = [...this.checkpoints].find(([place, { version }]) => version === this.version && place.includes(':'));
+    const newest = [...this.checkpoints].find(([place, { startedAt }]) => startedAt === this.version && place.includes(':'));
     if (newest === undefined || this.machines.some(({ process }) => process !== null)) return;
     this.checkpoints.set(newest[0].replace(/^[^:]*/, host.name), newest[1]);
   }
 
-  /** Ends the leases. */
+  /** Ends the leases. Kafka 4 has none, so a copy that is cut off goes on unless it shares its checkpoint's storage. */
   passTime(): void {
-    for (const machine of this.machines) machine.isWorking &&= this.isAssigned(machine);
+    for (const machine of this.machines)
+      machine.isWorking &&=
+        this.isAssigned(machine) ||
+        (this.kafka === '4.4.0' && !machine.isReachable && machine.process?.checkpoint.startsWith('/home/') === true);
   }
 
   /** Every process that its launcher would not hold back starts to work. */
   work(): void {
     for (const machine of this.machines) {
-      if (machine.process === null || !this.isAssigned(machine)) continue;
+      if (machine.process === null || machine.isWorking || !this.isAssigned(machine)) continue;
       const { checkpoint } = machine.process;
       const place = checkpoint.startsWith('/home/') ? `${machine.host.name}:${checkpoint}` : checkpoint;
       const found = this.checkpoints.get(place);
-      if (found === undefined && machine.stamp !== null) continue;
-      const [, start, moved] = machine.stamp?.split('\n') ?? [];
-      if (moved !== undefined && start !== 'lost' && start !== String(found?.version)) continue;
+      const { stamp, host } = machine;
+      const reset = machine.reset?.startsWith(`${checkpoint}\n`) === true ? machine.reset : null;
+      const decision = decideStart({ host: host.address, record: found, hasState: found !== undefined, hasOffsets: false, stamp, reset });
+      if (reset !== null) machine.reset = null;
+      if (decision !== 'resumes' && decision !== 'starts-empty') continue;
       // Nothing tells how old a copy from a lost host is, so the operator who has put it there is trusted.
-      if (moved !== undefined && start === 'lost' && (found?.lastUser === machine.host.address || found?.version !== this.version))
-        continue;
-      if ((found?.version ?? 0) !== this.version && this.isForgotten) continue;
-      expect(found?.version ?? 0).toBe(this.version);
-      this.checkpoints.set(place, { lastUser: machine.host.address, version: (this.version += 1) });
+      const isTrusted =
+        this.isForgotten ||
+        (decision === 'resumes' && stamp !== null && [undefined, 'lost'].includes(parseStamp(stamp)?.start) && this.hasLostItsHost);
+      if (decision === 'starts-empty')
+        expect(isTrusted || this.version === 0 || this.pendingReset !== 'none', 'the state is lost').toBe(true);
+      else if (!isTrusted) expect([found?.startedAt, this.pendingReset === 'seen']).toEqual([this.version, false]);
+      this.version += 1;
+      this.pendingReset = 'none';
+      this.hasLostItsHost = false;
+      this.checkpoints.set(place, { cluster: 'c', host: host.address, start: String(this.version), startedAt: this.version });
       machine.stamp = `${checkpoint}\n${this.version}`;
       machine.isWorking = true;
     }
-    expect(this.machines.filter(({ isWorking }) => isWorking).length).toBeLessThanOrEqual(1);
+    const working = this.machines.filter(
+      (machine) =>
+        machine.isWorking && (this.isAssigned(machine) || !(this.hasWarnedOfTwoCopies || (this.isForgotten && this.kafka === '4.4.0'))),
+    );
+    expect(working.length).toBeLessThanOrEqual(1);
   }
 
-  private factsOf({ host, isInstalled, process, stamp }: Machine): HostFacts {
+  private factsOf({ host, isInstalled, process, stamp, reset }: Machine): HostFacts {
     const paths = applicationPathsOf('totals', this.cluster, host);
     const state = JSON.stringify({ state: 'running', pid: 101, at: '' });
     const stopped = runningService('', { state: isInstalled ? 'stopped' : 'absent', pid: null, supervisorPid: null });
     return freshHost(host.name, {
       ...(isInstalled && { applications: [COMPONENT] }),
       services: { [COMPONENT]: process === null ? stopped : runningService(process.fingerprint) },
-      files: { [paths.state]: fileOf(state, 0o600), ...(stamp !== null && { [paths.stamp]: fileOf(stamp, 0o600) }) },
+      files: {
+        [paths.state]: fileOf(state, 0o600),
+        ...(stamp !== null && { [paths.stamp]: fileOf(stamp, 0o600) }),
+        ...(reset !== null && { [paths.resetRequest]: fileOf(reset, 0o600) }),
+      },
     });
   }
 }
+
+const DECISIONS = readFileSync(new URL('../../jobs/common/src/test/resources/launcher-decisions.txt', import.meta.url), 'utf8');
+
+it.each(DECISIONS.split('\n').filter((row) => /^[^#]/.test(row)))('the model decides like the launcher: %s', (row) => {
+  const [record = '', state, offsets, stamp, reset, decision] = row.split(/ +/);
+  const [cluster = '', host = '', start = '', startedAt] = record.split('/');
+  const fileWith = (lines = '-'): string | null => (lines === '-' ? null : `location\n${lines.replaceAll('/', '\n')}\n`);
+  const found = record === '-' ? undefined : { cluster, host, start, startedAt: Number(startedAt) };
+  expect(
+    decideStart({
+      host: 'a',
+      record: found,
+      hasState: state === 'yes',
+      hasOffsets: offsets === 'yes',
+      stamp: fileWith(stamp),
+      reset: fileWith(reset),
+    }),
+  ).toBe(decision);
+});
 
 describe.each(['4.4.0', '0.8.2.1'] as const)('on Kafka %s', (kafka) => {
   it.each(SEEDS)('an application has one working copy and one checkpoint (seed %i)', (seed) => {
@@ -176,12 +245,14 @@ describe.each(['4.4.0', '0.8.2.1'] as const)('on Kafka %s', (kafka) => {
     expect(history.launch(Infinity)).not.toBeNull();
     expect(history.machines.map(({ isWorking }) => isWorking)).toEqual([false, true, false]);
     for (let step = 0; step < 12; step += 1) {
+      if (random.chance(0.15)) history.reset();
       if (random.chance(0.1)) storage = random.pick([undefined, '/mnt/shared', '/mnt/other']);
       if (random.chance(0.4)) history.declare(random.chance(0.2) ? null : random.pick(HOSTS), storage);
       for (const machine of history.machines.slice(1)) if (random.chance(0.25)) machine.isReachable = !machine.isReachable;
       for (const machine of history.machines.filter(({ isReachable }) => isReachable && random.chance(0.15)))
         Object.assign(machine, { process: null, isWorking: false });
       for (const machine of history.machines.filter(() => random.chance(0.3))) history.copyCheckpointTo(machine);
+      if (random.chance(0.1)) history.reset();
       const isKilled = random.chance(0.4);
       if (history.launch(isKilled ? random.between(0, 4) : Infinity) !== null && !isKilled) expect(history.launch(0)).toEqual([]);
       // The next run starts seconds later at the earliest, which is enough only on Kafka 4.

@@ -6,10 +6,11 @@ import { ANY_APPLICATION } from '../../model/queries/applications.js';
 import { ageByHostClockMs } from '../../streaming/index.js';
 import { formatSecondsOrMinutes } from '../../model/queries/transactions.js';
 import { formatList, pluralize } from '../../util/text.js';
-import { checkpointRemedy, deletedRecordsRemedy, REASSIGN_REMEDY } from '../model/remedies.js';
+import { checkpointRemedy, deletedRecordsRemedy, failingBatchRemedy, REASSIGN_REMEDY } from '../model/remedies.js';
 import type { ApplicationState, QueryState } from '../model/state.js';
 import { deployedApplicationsOf, type DeployedApplication } from '../plan/deployed.js';
 import { findAwaitingLaunch } from './awaiting-launch.js';
+import { isTemporary } from '../model/places.js';
 
 const STATE_LIMITS = { crashLoopRestarts: 3, steadySeconds: 120, silentSeconds: 60 };
 const PROGRESS_LIMITS = { critSeconds: 120 };
@@ -71,9 +72,12 @@ function judgeService(one: Observed, limits: typeof STATE_LIMITS): Finding | nul
   const uptimeMs = service.startedAt === null ? 0 : ageByHostClockMs(service.startedAt, host);
   const isLooping = service.restarts >= limits.crashLoopRestarts && uptimeMs < limits.steadySeconds * 1000 && !hasCommitted(state);
   const cause = service.lastExit ?? service.failure ?? 'its supervisor is about to start it';
-  const fix =
-    deletedRecordsRemedy(application.name, cause) ??
-    remedy`Check ${ops.logs(component)}, fix the cause, then run ${conditional(ops.launch)}.`;
+  const general = remedy`Check ${ops.logs(component)}, fix the cause, then run ${conditional(ops.launch)}.`;
+  const skip = failingBatchRemedy(
+    application.name,
+    one.queries.filter(({ isUnused }) => !isUnused),
+  );
+  const fix = deletedRecordsRemedy(application.name, cause) ?? (skip === null ? general : remedy`${general} ${skip}`);
   if (state?.state === 'held') return null;
   if (isLooping || service.state === 'failed' || service.isRetrying === true)
     return crit(target, 'crashing', `keeps crashing (${pluralize(service.restarts, 'restart')}): ${cause}`, fix);
@@ -96,7 +100,7 @@ function judgeProcess({ application, placed, host, service, target, state, rejec
       restartRemedy(component, host.host),
     );
   if (state?.state === 'held') {
-    const fixes = { checkpoint: checkpointRemedy(application.name), unassigned: REASSIGN_REMEDY, unavailable: logs };
+    const fixes = { checkpoint: checkpointRemedy(application.name, state), unassigned: REASSIGN_REMEDY, unavailable: logs };
     return crit(target, 'held', `is held back, because ${state.reason ?? ''}`, fixes[state.cause ?? 'unavailable']);
   }
   if (rejection !== null) {
@@ -109,7 +113,7 @@ function judgeProcess({ application, placed, host, service, target, state, rejec
     : warn(target, 'running', `is running, but ${state.reason}`, logs);
 }
 
-const UNUSED_CHECKPOINT_REMEDY = remedy`If a query should, correct its checkpointLocation and run ${conditional(ops.launch)}. Otherwise delete the files of that query.`;
+const UNUSED_CHECKPOINT_REMEDY = remedy`If a query should, correct its checkpointLocation and run ${conditional(ops.launch)}. Otherwise delete the files of that query, unless another application has taken them over.`;
 
 const applicationProgress = check({
   id: 'application.progress',
@@ -119,8 +123,8 @@ const applicationProgress = check({
   limits: PROGRESS_LIMITS,
   explain:
     'Checks the structured streaming queries of each application. It is critical if records have been waiting for critSeconds, on top ' +
-    'of the trigger interval and twice the last batch time, without a batch being committed. It warns of a query without the option ' +
-    'checkpointLocation, which starts over at every restart, and of state that no query uses any more. ' +
+    'of the trigger interval, any maxTriggerDelay and twice the last batch time, without a batch being committed. It warns of a query without the option ' +
+    'checkpointLocation, which starts over at every restart, of a checkpoint in a temporary directory, and of state that no query uses any more. ' +
     'A DStream or a plain JVM program has no such query; kafka.lag covers its ' +
     'consumer group.',
   judge: ({ facts }, resolved, placed, limits) =>
@@ -135,17 +139,35 @@ const applicationProgress = check({
     }),
 });
 
-function judgeQuery(query: QueryState, { placed, host, target }: Observed, limits: typeof PROGRESS_LIMITS): Finding {
-  const { name, batchId, intervalMs, batchMs = 0, lag = null, waitingSince } = query;
+function judgeQuery(query: QueryState, { application, placed, paths, host, target }: Observed, limits: typeof PROGRESS_LIMITS): Finding {
+  const { name, batchId, intervalMs, maxDelayMs = 0, batchMs = 0, lag = null, waitingSince } = query;
   const waitingMs = waitingSince === undefined ? 0 : ageByHostClockMs(waitingSince, host);
   const records = lag === null ? 'records' : pluralize(lag, 'record');
-  if (waitingMs > limits.critSeconds * 1000 + intervalMs + 2 * batchMs) {
+  if (waitingMs > limits.critSeconds * 1000 + intervalMs + maxDelayMs + 2 * batchMs) {
     const message = `${name} has committed no batch for ${formatSecondsOrMinutes(waitingMs)}, with ${records} waiting`;
     return crit(target, lag, message, restartRemedy(placed.instance.component, host.host));
+  }
+  if (query.skipped !== undefined) {
+    const fix = remedy`Raise the retention of its input, or remove the option failOnDataLoss=false. This warning ends with ${conditional(ops.restart(placed.instance.component))}.`;
+    return warn(
+      target,
+      lag,
+      `${name} has skipped up to ${pluralize(query.skipped, 'record')} that Kafka deleted while it was stopped`,
+      fix,
+    );
   }
   if (query.hasTemporaryCheckpoint === true) {
     const fix = remedy`Set its option checkpointLocation to FAMS_OPS_CHECKPOINT, or to a directory in it, then run ${conditional(ops.launch)}.`;
     return warn(target, lag, `${name} has a temporary checkpoint, so it loses its position at every restart`, fix);
+  }
+  if (query.checkpoint !== undefined && isTemporary(query.checkpoint, paths)) {
+    const fix = remedy`While ${application.name} is stopped, move that directory into ${paths.localCheckpoint}, set the option checkpointLocation to its new path in FAMS_OPS_CHECKPOINT, then run ${conditional(ops.launch)}.`;
+    return warn(
+      target,
+      lag,
+      `${name} has its checkpoint in ${query.checkpoint}, a temporary directory that a reboot or a cleanup empties`,
+      fix,
+    );
   }
   return ok(
     target,

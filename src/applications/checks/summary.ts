@@ -8,6 +8,7 @@ import { sum } from '../../util/collections.js';
 import type { ApplicationState, QueryState } from '../model/state.js';
 import { deployedApplicationsOf, type DeployedApplication } from '../plan/deployed.js';
 import { crashLoopOf } from './running.js';
+import { isTemporary } from '../model/places.js';
 
 export interface ApplicationSummary {
   readonly name: string;
@@ -20,7 +21,10 @@ export interface ApplicationSummary {
   /** The exception of the last update, while an earlier version runs in its place. */
   readonly failedUpdate: string | null;
   readonly restarts: number;
+  /** FAMS_OPS_CHECKPOINT. */
   readonly checkpoint: string;
+  /** The directories that its structured queries really use. A reboot or a cleanup may empty a temporary one. */
+  readonly queryCheckpoints: readonly { readonly location: string; readonly isTemporary: boolean }[];
   readonly webUrl: string | null;
   /** The input rate of all structured queries. This and the next two are null without one. */
   readonly recordsPerSecond: number | null;
@@ -34,7 +38,7 @@ export const summarizeApplications = (resolved: ResolvedCluster, facts: FactsByH
   deployedApplicationsOf(resolved, facts).map((one) => summarize(one, crashLoopOf(one, resolved.cluster)));
 
 function summarize(
-  { application, placed, service, state, rejection, checkpoint }: DeployedApplication,
+  { application, placed, service, state, rejection, checkpoint, paths, queries: reported }: DeployedApplication,
   crashLoop: string | null,
 ): ApplicationSummary {
   const queries = state?.queries ?? [];
@@ -42,6 +46,10 @@ function summarize(
     const values = queries.flatMap((query) => query[key] ?? []);
     return values.length === 0 ? null : combine(values);
   };
+  const locations = [
+    ...reported.flatMap((query) => (query.isUnused ? [] : [query.location])),
+    ...queries.flatMap((query) => query.checkpoint ?? []),
+  ];
   const ofService = service?.state === 'running' ? 'starting' : (service?.state ?? 'unknown');
   return {
     name: application.name,
@@ -52,6 +60,7 @@ function summarize(
     failedUpdate: rejection?.summary ?? null,
     restarts: service?.restarts ?? 0,
     checkpoint,
+    queryCheckpoints: [...new Set(locations)].map((location) => ({ location, isTemporary: isTemporary(location, paths) })),
     webUrl: state?.webUrl ?? null,
     recordsPerSecond: total('rowsPerSecond', sum),
     batchMs: total('batchMs', (values) => Math.max(...values)),

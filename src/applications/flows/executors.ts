@@ -16,6 +16,9 @@ import { readApplicationReport } from '../live/report.js';
 import { applicationFailedError } from '../live/runtime.js';
 import type { ApplicationActionKind } from '../plan/actions.js';
 import { secretsTextOf, type Environment } from '../plan/secrets.js';
+import { readLastStart } from '../live/checkpoint/read.js';
+import { formatResetRequest } from '../model/changes.js';
+import { FORGOTTEN, setRunFiles } from './checkpoint-files.js';
 
 /**
  * How long a copy on an unreachable host needs to stop by itself. On Kafka 4, it sees at its next poll that its ACLs are gone. On Kafka 0.8,
@@ -24,12 +27,12 @@ import { secretsTextOf, type Environment } from '../plan/secrets.js';
 const FENCING_MS = { acls: 5000, znodes: 25_000 };
 const SCRIPT_MS = 120_000;
 
-type Verb = 'retry' | `reset=${string}` | 'forget-checkpoint' | 'uninstall';
+type Verb = 'retry' | 'uninstall';
 
-const changeFiles = (context: ClusterExecutorContext, component: ComponentName, ...verbs: readonly Verb[]): Promise<ExecutorResult> =>
+const changeFiles = (context: ClusterExecutorContext, component: ComponentName, verb: Verb): Promise<ExecutorResult> =>
   runScriptStep(context, `change the files of ${component}`, {
     scripts: ['application-files'],
-    args: [context.base, component, ...verbs],
+    args: [context.base, component, verb],
     deadlineMs: SCRIPT_MS,
   });
 
@@ -38,8 +41,12 @@ export const applicationExecutors = (env: Environment): Pick<ExecutorsByKind, Ap
     writeFiles(context, [{ path, mode: '600', text: secretsTextOf(variables, env) }]),
   ),
   'application-assign': sequentialExecutor(assign),
-  'application-uninstall': sequentialExecutor(({ component, keepsStamp }, context) =>
-    changeFiles(context, component, ...(keepsStamp ? [] : ['forget-checkpoint' as const]), 'uninstall'),
+  'application-uninstall': sequentialExecutor(async ({ component, keepsStamp }, context) => {
+    const forgotten = keepsStamp ? null : await setRunFiles(context, component, FORGOTTEN);
+    return forgotten?.result === 'failed' ? forgotten : changeFiles(context, component, 'uninstall');
+  }),
+  'application-requests': sequentialExecutor((action, context) =>
+    setRunFiles(context, action.component, { reset: action.reset, changes: action.changes }),
   ),
   'application-retry': sequentialExecutor(({ component }, context) => changeFiles(context, component, 'retry')),
   'application-confirm': sequentialExecutor(confirm),
@@ -81,10 +88,13 @@ async function reset(
   const groups = admin.users === null || !deletesOffsets ? [] : (await admin.groups()).groups;
   const group = groups.find(({ name }) => name === applicationNameOf(component));
   if (group !== undefined) await admin.deleteGroup(group, null);
+  // The application may have started again between the plan and its stop.
+  const chosen = await readLastStart({ session: context.session, signal: live.signal }, `${context.base}/run/${component}.checkpoint`);
   for (const other of resolved.cluster.hosts.filter(({ name }) => name !== host && live.isReachable(name))) {
     const onOther = { ...context, session: live.session(other.name), base: baseDirOf(resolved.cluster, other) };
-    const result = await changeFiles(onOther, component, 'forget-checkpoint');
+    const result = await setRunFiles(onOther, component, FORGOTTEN);
     if (result.result === 'failed') return result;
   }
-  return changeFiles(context, component, `reset=${checkpoint}`);
+  const requested = await setRunFiles(context, component, { changes: null, reset: formatResetRequest(checkpoint, chosen) });
+  return requested.result === 'failed' ? requested : setRunFiles(context, component, { checkpoint: null, finished: null });
 }

@@ -15,6 +15,8 @@ import { runsPlannedFiles } from '../../service-files/fingerprint.js';
 import { applicationsOf, usesSpark } from '../model/settings.js';
 import { deployedApplicationsOf } from '../plan/deployed.js';
 import { applicationExecutors } from './executors.js';
+import { formatList } from '../../util/text.js';
+import { batchIdWarnings } from '../model/consequences.js';
 
 export interface ResetResult {
   readonly changes: number;
@@ -41,6 +43,9 @@ export function resetApplication(options: FlowOptions & { readonly name: string 
   );
 }
 
+const sinkWarning = (name: string, output: string): string =>
+  `${name} will be held as long as ${output}/_spark_metadata has the batches of its old checkpoint, because Spark would drop as many new ones. Move ${output} away, or give the query a new output directory`;
+
 export function decideReset(name: string, { resolved, facts }: Pick<ClusterObservation, 'resolved' | 'facts'>): ReconcileDecision {
   const deployed = deployedApplicationsOf(resolved, facts).find(({ application }) => application.name === name);
   if (deployed?.host?.host !== deployed?.application.host || deployed?.host === undefined)
@@ -66,14 +71,24 @@ export function decideReset(name: string, { resolved, facts }: Pick<ClusterObser
   const reset: Stage = { id: 'reset', title: `Reset ${name}`, actions: [action], width: 'all', after: [] };
   // A reset often goes with an update, and the old version would begin the new checkpoint.
   const starts = runsPlannedFiles(placed, host) && deployed.rejection === null;
+  const inUse = deployed.queries.filter(({ isUnused }) => !isUnused);
+  const locations = [checkpoint, ...inUse.filter(({ place }) => !place.startsWith('/')).map(({ location }) => location)];
+  const warnings = [
+    ...inUse.flatMap(({ output }) => (output === null ? [] : [sinkWarning(name, output)])),
+    ...batchIdWarnings(inUse.map((query) => ({ ...query, batchId: -1 }))).map((warning) => `${name}: ${warning}`),
+  ];
   return {
     stages: [
       ...planStop(resolved, facts, (instance) => instance.component === component, true),
       reset,
       ...(starts ? [startStage(component, [placed], [placed])] : []),
     ],
-    notes: starts ? [] : [`${name} is stopped, and its checkpoint is deleted when it next starts. Run "fams-ops launch".`],
+    notes: [
+      ...warnings,
+      ...(starts ? [] : [`${name} is stopped, and its checkpoint is deleted when it next starts. Run "fams-ops launch".`]),
+    ],
+    warnings,
     refusals: [],
-    confirmation: `This deletes the checkpoint ${checkpoint}, ${effect}. Go ahead?`,
+    confirmation: `This deletes the checkpoint ${formatList(locations, Infinity)}, ${effect}. Go ahead?`,
   };
 }

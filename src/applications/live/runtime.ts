@@ -70,7 +70,7 @@ function judge(
 ): GatePollResult {
   if (isFinished || state?.state === 'running') return { done: true, detail: isFinished ? 'it has finished' : 'it is running' };
   if (state?.cause === 'checkpoint' || (state?.cause === 'unassigned' && elapsedMs > ASSIGNMENT_MS)) {
-    const { fix } = state.cause === 'checkpoint' ? checkpointRemedy(name) : REASSIGN_REMEDY;
+    const { fix } = state.cause === 'checkpoint' ? checkpointRemedy(name, state) : REASSIGN_REMEDY;
     throw new AppError('NOT_READY', `Application ${name} does not start, because ${state.reason ?? ''}.`, { where: { host }, todo: [fix] });
   }
   if (rejection !== null) return { done: false, detail: 'the new version has failed, and the previous one is starting' };

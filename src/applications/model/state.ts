@@ -9,6 +9,10 @@ const querySchema = z.object({
   batchId: z.number(),
   /** The trigger interval; 0 without one. */
   intervalMs: z.number(),
+  /** How long its source may wait for minOffsetsPerTrigger. */
+  maxDelayMs: z.number().exactOptional(),
+  /** The directory or URL that the query really uses. */
+  checkpoint: z.string().exactOptional(),
   batchMs: z.number().exactOptional(),
   rowsPerSecond: z.number().exactOptional(),
   committedAt: z.string().exactOptional(),
@@ -16,6 +20,8 @@ const querySchema = z.object({
   lag: z.number().exactOptional(),
   /** Since when the query has had work without committing a batch. */
   waitingSince: z.string().exactOptional(),
+  /** The unread records that Kafka had deleted when the query started, if it has gone on without them. */
+  skipped: z.number().exactOptional(),
   hasTemporaryCheckpoint: z.boolean().exactOptional(),
 });
 
@@ -27,6 +33,9 @@ const stateSchema = z.object({
   /** The hash of the secrets file on the host when the process started. */
   secretsSha256: z.string().exactOptional(),
   cause: z.enum(['unavailable', 'unassigned', 'checkpoint']).exactOptional(),
+  /** What is wrong with the checkpoint; see Hold.java. */
+  problem: z.string().exactOptional(),
+  topic: z.string().exactOptional(),
   reason: z.string().exactOptional(),
   webUrl: z.string().exactOptional(),
   /** A directory with the state of an earlier query, which no query of this process has. */

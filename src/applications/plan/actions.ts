@@ -21,6 +21,8 @@ interface ApplicationActionFields {
   readonly 'application-retry': unknown;
   /** Fails with the application's exception if the host has fallen back to an earlier version. */
   readonly 'application-confirm': unknown;
+  /** Replaces the requests that wait for the next start. Each is the text of its file, or null for none. */
+  readonly 'application-requests': { readonly reset: string | null; readonly changes: string | null };
   /** Has the next start delete the checkpoint. */
   readonly 'application-reset': {
     readonly checkpoint: string;
@@ -46,6 +48,7 @@ export const APPLICATION_CHANGES: { readonly [K in ApplicationActionKind]: (acti
   'application-uninstall': changeOf('uninstalled'),
   'application-retry': () => [],
   'application-confirm': () => [],
+  'application-requests': () => [],
   'application-reset': changeOf('checkpoint reset'),
 };
 
@@ -56,5 +59,6 @@ export const APPLICATION_EFFECTS: Pick<EffectsByKind, ApplicationActionKind> = {
   'application-uninstall': HARMLESS,
   'application-retry': HARMLESS,
   'application-confirm': HARMLESS,
+  'application-requests': HARMLESS,
   'application-reset': GUARDED,
 };

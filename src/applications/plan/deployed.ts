@@ -4,39 +4,32 @@ import type { FactsByHost, HostFacts, ServiceFacts } from '../../model/facts.js'
 import { isApplication } from '../../model/queries/applications.js';
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import { isServiceActive } from '../../service-files/actions.js';
-import { applicationPathsOf, checkpointOf } from '../model/paths.js';
+import { applicationPathsOf, checkpointOf, type ApplicationPaths } from '../model/paths.js';
 import { findApplication, type Application } from '../model/settings.js';
 import { parseApplicationState, parseRejection, textOnHost, type ApplicationState, type Failure } from '../model/state.js';
+import { parseQueryReport, reportedQueriesOf, type ReportedQuery } from '../model/queries.js';
+import { parseStamp, type Stamp } from '../model/stamp.js';
 
 export interface DeployedApplication {
   readonly application: Application;
   readonly placed: PlacedInstance;
-  readonly paths: ReturnType<typeof applicationPathsOf>;
+  readonly paths: ApplicationPaths;
   readonly checkpoint: string;
   /** Undefined if the host could not be read. */
   readonly host: HostFacts | undefined;
   readonly service: ServiceFacts | undefined;
   /** Null unless the running process has written it. */
   readonly state: ApplicationState | null;
+  /** The structured queries as the launcher has last seen them, also while it is stopped. */
+  readonly queries: readonly ReportedQuery[];
   /** Why the installed version does not run, while an earlier one does. */
   readonly rejection: Failure | null;
   /** The other hosts on which its service is running or starting, and does not just wait for a checkpoint. */
   readonly activeElsewhere: readonly HostName[];
 }
 
-/** A host's record that the application has a checkpoint; see Checkpoint.java. */
-export interface Stamp {
-  readonly location: string;
-  readonly start?: string | undefined;
-  /** Whether the application has not run on this host since it was moved there. */
-  readonly isMoved?: boolean;
-}
-
-export function stampOn(host: Host, name: string, cluster: Cluster, facts: FactsByHost): Stamp | null {
-  const text = textOnHost(facts.get(host.name), applicationPathsOf(name, cluster, host).stamp);
-  const [location, start, moved] = text?.trim().split('\n') ?? [];
-  return location === undefined ? null : { location, start, isMoved: moved !== undefined };
-}
+export const stampOn = (host: Host, name: string, cluster: Cluster, facts: FactsByHost): Stamp | null =>
+  parseStamp(textOnHost(facts.get(host.name), applicationPathsOf(name, cluster, host).stamp));
 
 export function deployedApplicationsOf(
   { cluster, placed: all }: Pick<ResolvedCluster, 'cluster' | 'placed'>,
@@ -59,6 +52,7 @@ export function deployedApplicationsOf(
       host,
       service,
       state: state?.pid === (service?.pid ?? service?.attemptPid) ? state : null,
+      queries: reportedQueriesOf(parseQueryReport(textOnHost(host, paths.queries))),
       rejection: rejected === null ? null : parseRejection(rejected),
       activeElsewhere: cluster.hosts
         .filter((other) => other.name !== instance.host.name && isServiceActive(facts.get(other.name)?.services[instance.component]))

@@ -14,8 +14,9 @@ import { textOnHost } from '../model/state.js';
 import { assignedHostsOf, planAssignments, type Assignments } from './assignments.js';
 import { deployedApplicationsOf, type DeployedApplication } from './deployed.js';
 import { versionDigestIn } from './launcher-files.js';
-import { planCheckpointMove, renameWarnings } from './moves.js';
+import { planCheckpointMove, renameWarnings, unfencedCopyNotes } from './moves.js';
 import { planSecrets, type Environment } from './secrets.js';
+import { planRequests } from './requests.js';
 
 export interface ApplicationsPlan {
   /** They belong to the stage that prepares the hosts. */
@@ -41,8 +42,11 @@ export function planApplications(
     .filter(({ host }) => host !== undefined)
     .map((deployed) => {
       const secrets = planSecrets(deployed, cluster, env);
-      const move = planCheckpointMove(deployed, cluster, facts, assignedHostsOf(deployed.application, cluster, facts, assignments));
-      return { deployed, secrets, move, start: planStart(deployed, facts, secrets.sha256) };
+      const assigned = assignedHostsOf(deployed.application, cluster, facts, assignments);
+      const move = planCheckpointMove(deployed, cluster, facts, assigned);
+      const requests = planRequests(deployed, cluster, facts, assigned);
+      const notes = [...requests.notes, ...unfencedCopyNotes(deployed, cluster, assigned)];
+      return { deployed, secrets, move, requests, notes, start: planStart(deployed, facts, secrets.sha256) };
     });
   const starts = plans.flatMap(({ start }) => start ?? []);
   const starting = plans.flatMap(({ deployed, start }) => (start === null ? [] : [deployed]));
@@ -56,12 +60,15 @@ export function planApplications(
     ),
     // A stamp precedes the new assignment, because the old assignment may be the only record that a checkpoint has existed.
     stageOf('prepare-applications', 'Prepare the applications', [
-      ...plans.flatMap(({ move }) => move.actions),
+      ...plans.flatMap(({ move, requests }) => [...requests.actions, ...move.actions]),
       ...starting.flatMap(planRetry),
     ]),
     stageOf('assign-applications', 'Assign the applications to their hosts', fences),
     stageOf('application-users', 'Apply the ACLs of the applications', grants),
-    stageOf('uninstall-applications', 'Uninstall the applications that were moved or removed', planUninstalls(resolved, facts)),
+    stageOf('uninstall-applications', 'Uninstall the applications that were moved or removed', [
+      ...plans.flatMap(({ requests }) => requests.discards),
+      ...planUninstalls(resolved, facts),
+    ]),
     {
       ...stageOf('start-applications', 'Start the applications', starts),
       after: starts.map(({ component, host }) => ({ component, hosts: [host] })),
@@ -71,7 +78,10 @@ export function planApplications(
   return {
     secrets: plans.flatMap(({ secrets }) => secrets.actions),
     stages: stages.filter(({ actions }) => actions.length > 0),
-    notes: all.length < applicationsOf(cluster).length ? [STANDBY_NOTE] : all.filter(({ host }) => host === undefined).map(unreachableNote),
+    notes:
+      all.length < applicationsOf(cluster).length
+        ? [STANDBY_NOTE]
+        : [...all.filter(({ host }) => host === undefined).map(unreachableNote), ...plans.flatMap(({ notes }) => notes)],
     warnings: renameWarnings(all, cluster, facts),
     refusals: plans.flatMap(({ secrets, move }) => [...move.refusals, ...secrets.refusals]),
   };
@@ -80,7 +90,7 @@ export function planApplications(
 const STANDBY_NOTE = 'A standby runs no applications. Run "fams-ops launch" here after a failover';
 
 const unreachableNote = ({ application: { name, host } }: DeployedApplication): string =>
-  `application ${name} stays on ${host}, which has its checkpoint. If that host is lost, give the application another one in the inventory`;
+  `application ${name} stays on ${host}, which has its checkpoint. If that host is lost, give the application another one in the inventory, and run "fams-ops restore DIR --applications ${name}"`;
 
 /** Null if the application runs as declared, or has finished with this version. */
 function planStart(

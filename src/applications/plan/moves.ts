@@ -7,10 +7,12 @@ import { isServiceActive } from '../../service-files/actions.js';
 import { baseDirOf } from '../../service-files/paths.js';
 import { resetCommandOf } from '../model/remedies.js';
 import type { AssignedHosts } from './assignments.js';
-import { stampOn, type DeployedApplication, type Stamp } from './deployed.js';
+import { stampOn, type DeployedApplication } from './deployed.js';
 import { applicationNameOf } from '../../model/queries/applications.js';
 import { formatList } from '../../util/text.js';
 import { findApplication } from '../model/settings.js';
+import { sparkGenerationOf } from '../../streaming/index.js';
+import { AFTER_FAILOVER, formatStamp, type Stamp } from '../model/stamp.js';
 
 interface UsedCheckpoint extends Stamp {
   readonly host: Host;
@@ -50,7 +52,7 @@ export function planCheckpointMove(
   if (left !== undefined) {
     const problem = `The inventory moves the checkpoint of application ${name} from ${placeOf(left, cluster)} to ${target}, which would lose its state.`;
     const todo = [
-      'If that is a slip, restore the host of the application and spark.storage.',
+      'If that is a mistake, restore the host of the application and spark.storage.',
       `To take the checkpoint along, run "fams-ops stop ${name}", copy the whole directory, and run "fams-ops launch".`,
       `To start over without the state, run ${resetCommandOf(name).fix}, then "fams-ops launch".`,
     ];
@@ -58,10 +60,15 @@ export function planCheckpointMove(
   }
   if (used.length === 0 && !assigned.includesLostHost) return { actions: [], refusals: [] };
   const own = used.find(({ host }) => host.name === instance.host.name);
-  const start = isLocal({ host: instance.host, location: checkpoint }, cluster) ? lastStartOf(instance.host, used, assigned) : undefined;
+  const moved = isLocal({ host: instance.host, location: checkpoint }, cluster) ? lastStartOf(instance.host, used, assigned) : undefined;
+  // Another storage can have a checkpoint from when the inventory last named it.
+  const relocated = used.find(
+    (one) => assigned.reachable.includes(one.host.name) && one.start !== 'lost' && (one.location !== checkpoint || one.isMoved === true),
+  );
+  const start = used.length > 0 && used.every((one) => one.start === AFTER_FAILOVER) ? AFTER_FAILOVER : (moved ?? relocated?.start);
   if (own?.location === checkpoint && (start === undefined || (start === own.start && own.isMoved === true)))
     return { actions: [], refusals: [] };
-  const text = start === undefined ? `${checkpoint}\n` : `${checkpoint}\n${start}\nmoved\n`;
+  const text = formatStamp(checkpoint, start);
   const head = actionHead(instance.host.name, instance.component, 'file', paths.stamp);
   const summary = `record that ${name} needs its checkpoint in ${checkpoint}`;
   return {
@@ -83,6 +90,18 @@ function lastStartOf(target: Host, used: readonly UsedCheckpoint[], { reachable,
   // The application has not run since its host was lost, so that host may return with the latest checkpoint.
   return previous?.start === 'lost' ? undefined : (previous?.start ?? 'none');
 }
+
+/** On Kafka 4, only the brokers fence a copy. A lease would stop all applications in every Kafka outage. */
+export const unfencedCopyNotes = (
+  { application }: DeployedApplication,
+  cluster: Cluster,
+  { includesLostHost }: AssignedHosts,
+): readonly string[] =>
+  includesLostHost && !sparkGenerationOf(cluster).hasLegacyClient
+    ? [
+        `application ${application.name} may still run on its previous host, which cannot be reached. That copy loses its ACLs, but while it is cut off from Kafka it can go on writing to a database or to files. Make sure that the host is off`,
+      ]
+    : [];
 
 /** A rename looks like a removal and a new application, and the checkpoint does not follow it. */
 export function renameWarnings(deployed: readonly DeployedApplication[], cluster: Cluster, facts: FactsByHost): readonly string[] {

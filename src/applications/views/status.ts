@@ -43,6 +43,9 @@ const notesOf = (application: ApplicationSummary): readonly string[] => [
 
 const detailsOf = (application: ApplicationSummary): readonly string[] => [
   ...new Set([...(application.reason === null || application.crashLoop !== null ? [] : [application.reason]), ...notesOf(application)]),
-  `checkpoint: ${application.checkpoint}`,
+  ...(application.queryCheckpoints.length === 0 ? [`checkpoint: ${application.checkpoint}`] : []),
+  ...application.queryCheckpoints.map(
+    ({ location, isTemporary }) => `checkpoint: ${location}${isTemporary ? ' (warning: a temporary directory)' : ''}`,
+  ),
   ...(application.webUrl === null ? [] : [`Spark UI: ${application.webUrl}`]),
 ];

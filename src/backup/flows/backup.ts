@@ -19,6 +19,8 @@ import type { FlowOptions, Outcome } from '../../run/options.js';
 import { withKafkaAdmin } from '../../run/kafka-context.js';
 import type { BackupFeatures } from './participants.js';
 import type { ExternalClusterOptions } from '../../run/external/connect.js';
+import { verifyCheckpoints } from '../live/checkpoint-files.js';
+import { summarizeCheckpoints } from './backup/checkpoints.js';
 
 export interface BackupOptions extends FlowOptions, BackupRequest {
   /** Null for the cluster in the inventory. */
@@ -46,11 +48,13 @@ export async function checkBackup(dir: string, flow: FlowOptions): Promise<Outco
   await requireIntactIdentityFile(opened);
   const partitions = await inspectCopies(opened.dir, opened.manifest.copies);
   const { checkedFiles, damaged } = await verifyChecksums(partitions, flow);
+  const checkpoints = await verifyCheckpoints(opened.dir, opened.manifest.checkpoints ?? [], flow.signal);
   const errors = [
     ...partitions.flatMap(({ dir: path, files }) =>
       files.isIntact ? [] : [damagedBackupError(files.wrongSize[0]?.path ?? path, describeDamage(files))],
     ),
     ...damaged.map(({ error }) => error),
+    ...checkpoints.errors,
   ];
   // A backup that has pruned in the meantime has not damaged anything.
   if (errors.length > 0 && (await openBackup(opened.dir)).manifest.at !== opened.manifest.at) return checkBackup(dir, flow);
@@ -64,7 +68,8 @@ export async function checkBackup(dir: string, flow: FlowOptions): Promise<Outco
   return outcomeOf(null, {
     ...summary,
     topics,
-    checkedFiles,
+    applications: await summarizeCheckpoints(opened.dir, opened.manifest),
+    checkedFiles: checkedFiles + checkpoints.checkedFiles,
     notes: [...opened.manifest.copies.flatMap(gapNotes), ...unlistedFileNotes(partitions)],
   });
 }

@@ -5,6 +5,11 @@ import type { ResolvedCluster } from '../../model/resolved.js';
 import type { FlowOptions } from '../../run/options.js';
 import { sumOver, type Manifest, type TopicCopy } from '../model/manifest.js';
 import type { TopicSelection } from '../../model/queries/topic-patterns.js';
+import type { FactsByHost } from '../../model/facts.js';
+import type { PartitionId } from '../../model/plan/replicas.js';
+import type { CheckpointReader } from '../live/checkpoint-writer.js';
+import type { Backup } from '../live/directory.js';
+import type { BackupPartition } from '../live/partition-reader.js';
 
 /** The contributions of the other features to `backup` and `restore`. */
 export interface BackupFeatures {
@@ -17,6 +22,14 @@ export interface BackupFeatures {
     ids: ClusterIds,
     options: FlowOptions,
   ) => RestoreParticipant;
+  readonly checkpointSourcesOf: (hosts: ObservedHosts) => readonly CheckpointSource[];
+  readonly checkpointRestorerOf: (hosts: ObservedHosts) => CheckpointRestorer;
+}
+
+interface ObservedHosts {
+  readonly resolved: ResolvedCluster;
+  readonly facts: FactsByHost;
+  readonly live: LiveCluster;
 }
 
 export interface BackupParticipant {
@@ -84,3 +97,57 @@ export interface ParticipantRestore {
   /** Runs once the records are written. */
   readonly apply: () => Promise<void>;
 }
+
+/** An application of the cluster. */
+export interface CheckpointSource {
+  readonly application: string;
+  /** @throws AppError if its checkpoint should be saved, and cannot */
+  readonly plan: (selection: TopicSelection) => Promise<CheckpointBackup>;
+}
+
+export interface CheckpointBackup {
+  /** Null if there is nothing to save. */
+  readonly read: CheckpointReader | null;
+  readonly notes: readonly string[];
+  /** A note if the checkpoint that was read is ahead of the saved records; otherwise null. */
+  readonly uncoveredBy: (copies: readonly TopicCopy[]) => string | null;
+}
+
+/** The records of a copy in the topic of the same name. In each partition, they have the offsets from `base` up to `to`. */
+export interface RestoredLog extends Omit<RestoredCopy, 'name'> {
+  readonly partitions: readonly { readonly reader: BackupPartition; readonly base: number; readonly to: number }[];
+}
+
+export interface CheckpointRestoreContext extends Pick<RestoreScope, 'until'> {
+  readonly backup: Backup;
+  /** By --applications. */
+  readonly named: readonly string[];
+  readonly isWholeBackup: boolean;
+  /** Those that this run restores under their own name. */
+  readonly topics: readonly string[];
+  /** Before this run. */
+  readonly topicIds: ClusterIds['topics'];
+  /** Null unless this run or an earlier one restores the topic from this backup. */
+  readonly logOf: (topic: string) => Promise<RestoredLog | null>;
+  /** In the same order; null for one that cannot be read. */
+  readonly logStartsOf: (partitions: readonly PartitionId[]) => Promise<readonly (number | null)[]>;
+  readonly readIds: () => Promise<ClusterIds>;
+}
+
+export interface RestoredApplication {
+  readonly name: string;
+  /** `restored`: from the backup. `translated`: it keeps its own, with the new offsets. */
+  readonly checkpoint: 'restored' | 'translated' | 'unchanged' | 'failed';
+  /** When the backup of a restored one began, ISO 8601 UTC. */
+  readonly savedAt: string | null;
+  /** What it loses or repeats, and the way on. */
+  readonly warnings: readonly string[];
+}
+
+export interface ApplicationRestore extends RestoredApplication {
+  /** Runs once the records are written. */
+  readonly apply: (() => Promise<void>) | null;
+}
+
+/** Leaves out the applications that the restore does not affect. */
+export type CheckpointRestorer = (context: CheckpointRestoreContext) => Promise<readonly ApplicationRestore[]>;

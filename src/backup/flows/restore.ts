@@ -7,7 +7,7 @@ import { openBackupForRestore } from '../live/rebuild.js';
 import { AppError } from '../../errors/app-error.js';
 import { pluralize } from '../../util/text.js';
 import { applyAndRecordChange, type ChangeRecord } from '../../run/reconcile/recorded-change.js';
-import type { BackupFeatures } from './participants.js';
+import type { ApplicationRestore, BackupFeatures, RestoredApplication } from './participants.js';
 import { findUnmanagedAccess, restoreAccess, type UnmanagedAccess } from './restore/access.js';
 import { restoredPartitionsOf, RestoreLedger, restoreRecords, type RestoredPartition } from './restore/apply.js';
 import { selectTopics } from './restore/choose.js';
@@ -66,6 +66,8 @@ export interface RestoreResult {
   readonly groups: readonly RestoredGroup[];
   /** The source connectors whose offsets this run sets. */
   readonly connectors: readonly string[];
+  /** The applications whose checkpoint this run changes, or that it has a warning for. */
+  readonly applications: readonly RestoredApplication[];
   readonly hotList: boolean;
   /** The ACLs and quotas that the cluster lacks and the inventory does not manage. */
   readonly access: UnmanagedAccess & { readonly restored: boolean };
@@ -97,13 +99,22 @@ export async function restoreInto(backup: Backup, options: RestoreOptions, clust
   const { result: planned } = await prepare(backup, options, target);
   if (options.planOnly) return successOutcome(clusterName, planned);
   options.showPlan(planned);
-  await requireConfirmation(options, 'restore', `Restore ${pluralize(planned.topics.length, 'topic')} into the cluster "${clusterName}"?`);
-  const changes = planned.topics.map(({ name, newRecords }) => ({
+  const checkpoints = planned.applications.filter(({ checkpoint }) => checkpoint !== 'unchanged');
+  const subjects = [
+    ...(planned.topics.length > 0 || checkpoints.length === 0 ? [pluralize(planned.topics.length, 'topic')] : []),
+    ...(checkpoints.length > 0 ? [pluralize(checkpoints.length, 'checkpoint')] : []),
+  ];
+  await requireConfirmation(options, 'restore', `Restore ${subjects.join(' and ')} into the cluster "${clusterName}"?`);
+  const ofTopics = planned.topics.map(({ name, newRecords }) => ({
     of: `topic ${name}`,
     what: `restored ${pluralize(newRecords, 'record')} from a backup of ${planned.source}`,
     operation: 'restored' as const,
     hosts: [],
   }));
+  const changes = [
+    ...ofTopics,
+    ...checkpoints.map(({ name, checkpoint }) => ({ of: `application ${name}`, what: `checkpoint ${checkpoint}`, hosts: [] })),
+  ];
   const { result, isComplete } = await cluster.underLock({ changes, clockOffsetMs: target.now - Date.now() }, (locked) =>
     apply(backup, options, locked),
   );
@@ -140,6 +151,7 @@ async function prepare(backup: Backup, options: RestoreOptions, target: RestoreT
     })),
     groups: [],
     connectors: plan.feature.names,
+    applications: plan.applications.map(({ name, checkpoint, savedAt, warnings }) => ({ name, checkpoint, savedAt, warnings })),
     hotList: false,
     access: { ...access, restored: options.acls },
     notes: [...plan.notes, ...notes],
@@ -156,7 +168,7 @@ async function apply(
   const began = target.clock.now();
   const { plan, result } = await prepare(backup, options, target);
   const ledger = new RestoreLedger(target);
-  await restoreRecords(plan.topics, backup, ledger, target, !options.staging);
+  if (plan.topics.length > 0) await restoreRecords(plan.topics, backup, ledger, target, !options.staging);
   if (options.acls) await restoreAccess(result.access, target);
   const topics = result.topics.map((topic) => ({ ...topic, partitions: restoredPartitionsOf(ledger.get(topic.name)) }));
   const written = { ...result, applied: true, topics };
@@ -166,6 +178,8 @@ async function apply(
   );
   // Connector offsets are set before the final configs, because a rerun skips the connectors of a finished topic.
   await plan.feature.apply();
+  const applications: RestoredApplication[] = [];
+  for (const application of plan.applications) applications.push(await restoreApplication(application, options));
   const hotList = await restoreHotList(plan.topics, target);
   await applyFinalConfigs(
     plan.topics.filter(({ isFinished }) => !isFinished),
@@ -173,9 +187,27 @@ async function apply(
   );
   const notes = [...result.notes, ...(hotList === null ? [] : [hotList.note])];
   return {
-    result: { ...written, groups, hotList: hotList?.outcome === 'restored', notes },
-    isComplete: plan.isComplete && hotList?.outcome !== 'failed' && groups.every(({ outcome }) => outcome === 'restored'),
+    result: { ...written, groups, applications, hotList: hotList?.outcome === 'restored', notes },
+    isComplete:
+      plan.isComplete &&
+      applications.every(({ checkpoint }) => checkpoint !== 'failed') &&
+      hotList?.outcome !== 'failed' &&
+      groups.every(({ outcome }) => outcome === 'restored'),
   };
+}
+
+/** Unless the user has named the application, its failure does not leave the topics unfinished. */
+async function restoreApplication(
+  { apply: install, ...planned }: ApplicationRestore,
+  options: RestoreOptions,
+): Promise<RestoredApplication> {
+  try {
+    if (install !== null) await withProgressMessage(options.sink, `Restoring the checkpoint of ${planned.name}`, install);
+    return planned;
+  } catch (error) {
+    if (!(error instanceof AppError) || error.code === 'INTERRUPTED' || options.applications.includes(planned.name)) throw error;
+    return { ...planned, checkpoint: 'failed', warnings: [[error.message, error.where.file ?? []].flat().join(' '), ...error.todo] };
+  }
 }
 
 /** @throws AppError USAGE */

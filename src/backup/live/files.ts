@@ -132,9 +132,9 @@ export class VerifiedFile {
     [this.path, this.handle] = [path, handle];
   }
 
-  static async open(path: string, sha256: string, chunkBytes: number): Promise<VerifiedFile> {
+  static async open(path: string, sha256: string, chunkBytes: number, todo?: string[]): Promise<VerifiedFile> {
     const handle = await open(path, 'r').catch((error: unknown) => {
-      throw backupReadError(path, error);
+      throw backupReadError(path, error, todo);
     });
     const [file, hash, chunk] = [new VerifiedFile(path, handle), createHash('sha256'), Buffer.allocUnsafe(chunkBytes)];
     try {
@@ -142,7 +142,7 @@ export class VerifiedFile {
         hash.update(bytes);
         file.size += bytes.length;
       }
-      if (hash.digest('hex') !== sha256) throw damagedBackupError(path, WRONG_CHECKSUM);
+      if (hash.digest('hex') !== sha256) throw damagedBackupError(path, WRONG_CHECKSUM, undefined, todo);
       return file;
     } catch (error) {
       await file.close();

@@ -1,6 +1,7 @@
 // The JSON files of a backup directory, format 1. docs/backup-format.md describes them. fams-ops 0.5.0 writes no optional field.
 import { z } from 'zod';
 import { sumOf } from '../../util/collections.js';
+import { checkpointEntrySchema } from './checkpoints.js';
 
 export const BACKUP_FORMAT = 1;
 
@@ -127,6 +128,8 @@ export const manifestSchema = z.object({
   copies: z.array(copySchema),
   /** Kafka Connect's source connectors. */
   connectors: z.array(connectorSchema).optional(),
+  /** The checkpoints of each application are in chronological order. */
+  checkpoints: z.array(checkpointEntrySchema).optional(),
   acls: z.array(aclSchema),
   quotas: z.array(z.object({ entity: z.record(z.string(), z.string().nullable()), values: z.record(z.string(), z.number().nullable()) })),
   /** Reasons why the backup is incomplete, including the `failures` of the current copies. */

@@ -19,6 +19,18 @@ const LAST_PRINTABLE_TIME = Date.UTC(9999, 11, 30);
 /** The closing line has the time zone. */
 const withoutZone = (iso: string | undefined): string => (iso === undefined ? '-' : formatIsoTime(iso).slice(0, -' +00:00'.length));
 
+function applicationLines({ applications, checkedFiles }: BackupResult): readonly string[] {
+  const unlessCheck = (cell: string): readonly string[] => (checkedFiles === null ? [cell] : []);
+  const rows = applications.map(({ name, checkpoints, savedAt, bytes, newBytes }) => [
+    name,
+    String(checkpoints),
+    withoutZone(savedAt),
+    ...unlessCheck(formatDecimalBytes(newBytes)),
+    formatDecimalBytes(bytes),
+  ]);
+  return rows.length === 0 ? [] : [formatTable([['APPLICATION', 'CHECKPOINTS', 'NEWEST', ...unlessCheck('NEW'), 'SIZE'], ...rows]), ''];
+}
+
 export function formatBackupResult(result: BackupResult): string {
   const { topics, checkedFiles, prunedBytes, directory, source, at } = result;
   const isCheck = checkedFiles !== null;
@@ -43,7 +55,11 @@ export function formatBackupResult(result: BackupResult): string {
     checkedFiles === null
       ? `Added ${pluralize(total('newRecords'), 'record')} (${formatDecimalBytes(total('newBytes'))}) to ${directory}${prunedBytes === 0 ? '' : ` and pruned ${formatDecimalBytes(prunedBytes)}`}.`
       : `Verified ${pluralize(checkedFiles, 'file')}. The last backup run of ${source} was at ${formatIsoTime(at)}.`;
-  return [...(rows.length === 0 ? [] : [formatTable([head, ...rows]), '']), ...result.notes, closing, ...backupProblemLines(result)].join(
-    '\n',
-  );
+  return [
+    ...(rows.length === 0 ? [] : [formatTable([head, ...rows]), '']),
+    ...applicationLines(result),
+    ...result.notes,
+    closing,
+    ...backupProblemLines(result),
+  ].join('\n');
 }

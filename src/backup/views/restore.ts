@@ -23,9 +23,24 @@ export function restorePlanLines(result: RestoreResult): readonly string[] {
   return [
     `Restore from the backup of ${source}${until === null ? '' : ` until ${formatIsoTime(until)}`}:`,
     ...lines,
+    ...applicationLines(result),
     ...accessLines(result),
     ...notes,
   ];
+}
+
+function applicationLines({ applications, applied }: RestoreResult): readonly string[] {
+  const lines = applications.flatMap(({ name, checkpoint, savedAt, warnings }) => {
+    const outcomes = {
+      restored: `gets its checkpoint of ${savedAt === null ? '' : formatIsoTime(savedAt)}`,
+      translated: 'keeps its checkpoint, with translated offsets',
+      unchanged: 'gets no checkpoint from this restore',
+      failed: 'could not get its checkpoint',
+    };
+    return [`Application ${name} ${outcomes[checkpoint]}.`, ...warnings.map((warning) => `  ${warning}`)];
+  });
+  const waiting = applications.filter(({ checkpoint }) => applied && ['restored', 'translated'].includes(checkpoint));
+  return waiting.length === 0 ? lines : [...lines, `Run "fams-ops launch" to continue ${formatList(waiting.map(({ name }) => name))}.`];
 }
 
 const amount = (records: number, bytes: number): string => `${pluralize(records, 'record')} (${formatDecimalBytes(bytes)})`;
@@ -43,7 +58,7 @@ function accessLines({ access: { acls, quotas, restored }, applied }: RestoreRes
 
 export function restoreResultLines(result: RestoreResult): readonly string[] {
   const { topics, groups, connectors, staging, notes } = result;
-  if (topics.length === 0) return ['No topic was restored.', ...accessLines(result), ...notes];
+  if (topics.length === 0) return ['No topic was restored.', ...applicationLines(result), ...accessLines(result), ...notes];
   const rows = topics.flatMap(({ name, partitions }) =>
     partitions.map(({ partition, records, checksum }) => [`${name}/${partition}`, String(records), checksum]),
   );
@@ -72,6 +87,7 @@ export function restoreResultLines(result: RestoreResult): readonly string[] {
       : [
           `Did not restore the offsets of running groups: ${running}. Stop their consumers and run the same command again. A group without members counts as running for up to 5 minutes after its last commit.`,
         ]),
+    ...applicationLines(result),
     ...accessLines(result),
     ...notes,
     ...(staging ? ['Retention and compaction stay off. Finish with the same command without --staging.'] : []),

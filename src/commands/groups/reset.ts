@@ -9,7 +9,7 @@ import { commaSeparated } from '../../cli/flags.js';
 export default class GroupsReset extends BaseCommand<typeof GroupsReset, GroupResetResult> {
   static override summary = 'Reset the offsets of a consumer group';
   static override description =
-    'Shows the current and new offset of each partition and asks for confirmation. Partitions without a committed offset are included, except in a relative reset. Fails if the group has active consumers on the topic or a client keeps committing for it, because they would overwrite the new offsets. If records have no timestamps, a time maps to a range of offsets and the earliest is used, so that records are reprocessed rather than skipped.';
+    'Shows the current and new offset of each partition and asks for confirmation. Partitions without a committed offset are included, except in a relative reset. Fails if the group has active consumers on the topic or a client keeps committing for it, because they would overwrite the new offsets. If records have no timestamps, a time maps to a range of offsets and the earliest is used, so that records are reprocessed rather than skipped. For the group of a stopped application, this moves its structured queries and keeps their state.';
   static override examples = [
     example('billing --topic orders --to 09:00', 'Reprocess records since 09:00'),
     example('billing --topic orders --to +1 --partition 3', 'Skip one record'),
@@ -37,8 +37,9 @@ export default class GroupsReset extends BaseCommand<typeof GroupsReset, GroupRe
 
   protected override async act({ args, flags }: CommandInput<typeof GroupsReset>, flow: FlowOptions): Promise<Outcome<GroupResetResult>> {
     const { resetGroupOffsets } = await import('../../flows/groups/reset.js');
+    const { findGroupOwner } = await import('../../registry/flows.js');
     const { topic = null, to, partition: partitions = [], plan: planOnly } = flags;
-    return resetGroupOffsets({ ...flow, group: args.group, topic, to, partitions, planOnly, textOf: offsetChangesText });
+    return resetGroupOffsets({ ...flow, group: args.group, topic, to, partitions, planOnly, textOf: offsetChangesText }, findGroupOwner);
   }
 
   protected override readonly show = formatOffsetResetResult;

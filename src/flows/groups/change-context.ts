@@ -14,9 +14,11 @@ import { requireClusterMetadata } from '../../run/kafka-context.js';
 import { requireGroup } from './lookup.js';
 import type { ObservedGroup } from './summary.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
+import type { FindGroupOwner, GroupOwner } from './owner.js';
 
 export interface GroupChangeContext {
   readonly group: ObservedGroup;
+  readonly owner?: GroupOwner;
   readonly admin: KafkaAdmin;
   /** Returns the current time by the hosts' clocks, in epoch ms. */
   readonly now: () => number;
@@ -31,22 +33,23 @@ export interface GroupChangeContext {
 interface GroupCommand {
   readonly command: string;
   readonly group: string;
+  readonly findOwner?: FindGroupOwner;
 }
 
 /** @throws AppError USAGE for an unknown group, NOT_READY if the metadata cannot be read, LOCK_HELD, or any error from `work` */
 export function withGroupChangeContext<R>(
-  { command, group: name }: GroupCommand,
+  { command, group: name, findOwner }: GroupCommand,
   options: FlowOptions,
   work: (context: GroupChangeContext, cluster: string) => Promise<R>,
 ): Promise<R> {
   return withCommandRun(
     { command, subject: [escapeInvisibleChars(name)], installs: null, hostPolicy: SKIP_UNREACHABLE },
     options,
-    async (run) => work(await loadGroupChangeContext(run, name), run.cluster.name),
+    async (run) => work(await loadGroupChangeContext(run, name, findOwner), run.cluster.name),
   );
 }
 
-export async function loadGroupChangeContext(run: Run, name: string): Promise<GroupChangeContext> {
+export async function loadGroupChangeContext(run: Run, name: string, findOwner?: FindGroupOwner): Promise<GroupChangeContext> {
   const { options } = run;
   const observation = await run.observe(options);
   const { resolved, facts } = observation;
@@ -54,10 +57,12 @@ export async function loadGroupChangeContext(run: Run, name: string): Promise<Gr
   const live = { ...run.connections.live, signal: options.signal };
   const admin = run.dependencies.createAdmin(resolved, live, undefined, metadata);
   const read = (): Promise<GroupsWithOffsets> => readGroupsWithOffsets(admin, metadata, 'all', observation);
-  const group = requireGroup(name, await withProgressMessage(options.sink, 'Querying brokers', read));
+  const owner = await findOwner?.(name, { resolved, facts, live, admin, metadata });
+  const group = owner?.group ?? requireGroup(name, await withProgressMessage(options.sink, 'Querying brokers', read));
   const clockSkewMs = medianHostTime(facts) - Date.now();
   return {
     group,
+    ...(owner && { owner }),
     admin,
     now: () => Date.now() + clockSkewMs,
     samplesSince: (at, topic) => readOffsetSamples(resolved, live, sampleSpanFor(Date.now() + clockSkewMs - at), { topic }),

@@ -12,6 +12,7 @@ import { refuseActiveConsumers, resolveGroupTopic } from './lookup.js';
 import { requireNoNewCommits, requireNoStandaloneConsumer } from './standalone.js';
 import type { ObservedGroup } from './summary.js';
 import { narrowOffsetBounds, planOffsetReset, type OffsetReset } from './reset-offsets.js';
+import type { FindGroupOwner } from './owner.js';
 
 export interface GroupResetResult {
   readonly group: string;
@@ -23,6 +24,8 @@ export interface GroupResetResult {
   readonly skipped: readonly number[];
   /** False with `--plan`, or if every partition was already at the target offset. */
   readonly changed: boolean;
+  /** Only for the group of an application with structured queries, whose checkpoint gets the offsets too. */
+  readonly application?: { readonly name: string; readonly warnings: readonly string[] };
 }
 
 export interface GroupResetOptions extends FlowOptions {
@@ -38,9 +41,9 @@ export interface GroupResetOptions extends FlowOptions {
 }
 
 /** @throws AppError USAGE for an unknown group, topic, partition or position; RISK_REFUSED if consumers are active; COMMAND_FAILED */
-export function resetGroupOffsets(options: GroupResetOptions): Promise<Outcome<GroupResetResult>> {
+export function resetGroupOffsets(options: GroupResetOptions, findOwner: FindGroupOwner): Promise<Outcome<GroupResetResult>> {
   const position = parseSeekPosition(options.to, Date.now());
-  return withGroupChangeContext({ command: 'groups reset', group: options.group }, options, async (context, cluster) =>
+  return withGroupChangeContext({ command: 'groups reset', group: options.group, findOwner }, options, async (context, cluster) =>
     successOutcome(cluster, await runGroupReset(context, position, options)),
   );
 }
@@ -51,8 +54,9 @@ export async function runGroupReset(
   options: GroupResetOptions,
 ): Promise<GroupResetResult> {
   const { to, planOnly, textOf } = options;
-  const { group, now } = context;
-  const topic = resolveGroupTopic(group, options.topic);
+  const { group, owner, now } = context;
+  const isResumption = owner !== undefined && position.kind === 'step' && position.by === 0;
+  const topic = resolveGroupTopic(group, options.topic ?? (isResumption ? topicToResume(group) : null));
   refuseActiveConsumers(group, topic, now());
   const selected = selectPartitions(group, topic, options.partitions);
   const canSkip = position.kind === 'step' && options.partitions.length === 0 && selected.some(({ committed }) => committed !== null);
@@ -60,19 +64,43 @@ export async function runGroupReset(
   const skipped = selected.filter(isSkipped).map(({ partition }) => partition);
   const remaining = selected.filter((state) => !isSkipped(state));
   const resets = await planOffsetResets(context, position, topic, remaining);
-  await requireNoStandaloneConsumer(context, options);
-  const result: GroupResetResult = { group: group.name, topic, to, moves: resets, skipped, changed: false };
-  const pending = resets.filter(({ from, offset }) => from !== offset);
+  const owned = owner && { name: owner.application, ...owner.plan(topic, resets, planOnly) };
+  if (owned === undefined) await requireNoStandaloneConsumer(context, options);
+  const result: GroupResetResult = {
+    group: group.name,
+    topic,
+    to,
+    moves: resets,
+    skipped,
+    changed: false,
+    ...(owned && { application: { name: owned.name, warnings: owned.warnings } }),
+  };
+  // Even at the same offsets, the reset of an application accepts an outdated checkpoint and discards an unfinished batch.
+  const pending = resets.filter(({ from, offset }) => owned !== undefined || from !== offset);
   if (planOnly || pending.length === 0) return result;
   await requireConfirmation(options, 'groups reset', `${textOf(result)}\nCommit these offsets?`);
   const change = { of: `group ${escapeInvisibleChars(group.name)}`, what: `offsets in ${topic}`, to: to.trim(), hosts: [] };
   await context.change([change], async () => {
     const current = await context.reload();
-    refuseActiveConsumers(current ?? group, topic, now());
-    requireNoNewCommits(group, current);
-    await commitAndVerify(context, current ?? group, pending);
+    if (owned === undefined) {
+      refuseActiveConsumers(current ?? group, topic, now());
+      requireNoNewCommits(group, current);
+    }
+    await commitAndVerify(
+      context,
+      current ?? group,
+      pending.map((one) => ({ ...one, ...(owned && { metadata: owned.metadata }) })),
+    );
+    // This comes last, so that a relative reset that has failed can be repeated.
+    await owned?.apply();
   });
   return { ...result, changed: true };
+}
+
+/** A shift by 0 lets an application continue where it is, which changes offsets only in a topic whose unread records were deleted. */
+function topicToResume({ partitions }: ObservedGroup): string | null {
+  const placed = partitions.filter(({ committed }) => committed !== null);
+  return (placed.find(({ committed, earliest }) => (committed ?? 0) < (earliest ?? 0)) ?? placed[0])?.topic ?? null;
 }
 
 /** @param partitions empty for all partitions */

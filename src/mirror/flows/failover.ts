@@ -17,11 +17,13 @@ import { decideFailover } from './failover/decide.js';
 import type { FailoverContext, FailoverDecision, FailoverMode, FailoverReport } from './failover/decision.js';
 import type { PairMember } from '../model/member.js';
 import { hasWorkers } from '../model/connect.js';
+import type { FailoverParticipantOf } from './failover/participant.js';
 
 export interface FailoverOptions extends FlowOptions {
   readonly mode: FailoverMode;
   readonly allow: readonly RiskName[];
   readonly planOnly: boolean;
+  readonly participantOf: FailoverParticipantOf;
   readonly showPlan: (plan: FailoverResult) => void;
 }
 
@@ -71,7 +73,12 @@ async function failOver(run: Run, first: MemberContext, peer: Peer, options: Fai
   const decide = async (own: MemberContext | null, current: FlowOptions): Promise<FailoverDecision & { readonly member: PairMember }> => {
     const [context, other] = await Promise.all([own ?? memberContextOf(run, current), readPeer(peer, run.cluster, current)]);
     const member = createPairMember(memberNameOf(run.cluster, peer.cluster), context);
-    const request = { allow, pause: pauseOf(run.dependencies.clock, current.signal), onProgress: comparisonProgress(current.sink) };
+    const request = {
+      allow,
+      participant: options.participantOf(context, other.context),
+      pause: pauseOf(run.dependencies.clock, current.signal),
+      onProgress: comparisonProgress(current.sink),
+    };
     return { ...(await decideFailover(member, other.member, mode, request)), member };
   };
   const planned = await withProgressMessage(options.sink, 'Checking both clusters', () => decide(first, options));

@@ -95,7 +95,10 @@ function doneLines(result: FailoverResult): readonly string[] {
     [
       ...(reread > 0 ? [`reads up to ${pluralize(reread, 'record')} again`] : []),
       ...(missing > 0 ? [`misses ${pluralize(missing, 'record')}`] : []),
-    ].join(', ') || 'exact',
+    ].join(', ') ||
+      (result.applications.some((one) => one.name === name && !one.isCarried && one.warnings.length > 0)
+        ? 'translated, but see its application below'
+        : 'exact'),
   ]);
   const groupLines = table([['GROUP', 'UNREAD', 'OFFSETS'], ...rows]);
   if (isUnchanged) return [head, ...(rows.length === 0 ? [] : ['The last failover moved these groups:', ...groupLines])];
@@ -110,7 +113,16 @@ function doneLines(result: FailoverResult): readonly string[] {
   ];
 }
 
+function applicationLines({ applications, outcome, primary }: FailoverResult): readonly string[] {
+  const lines = applications.flatMap(({ name, isCarried, warnings }) => [
+    `Application ${name} ${isCarried ? `takes its checkpoint to ${primary}` : `takes no checkpoint to ${primary}`}.`,
+    ...warnings.map((warning) => `  ${warning}`),
+  ]);
+  return outcome === 'changed' && lines.length > 0 ? [...lines, `Start the applications with "fams-ops launch" on ${primary}.`] : lines;
+}
+
 export const failoverLines = (result: FailoverResult): readonly string[] => [
   ...(result.outcome === 'planned' ? planLines(result) : doneLines(result)),
+  ...applicationLines(result),
   ...result.problems,
 ];

@@ -7,7 +7,7 @@ import { formatTable } from '../terminal/table.js';
 /** A relative offset. In an offset reset, `-100` counts from the committed offset; in `topics tail`, from the log end. */
 const SHIFT = /^([-+])(\d+)$/;
 
-export function offsetChangesText({ group, topic, to, moves, skipped }: GroupResetResult): string {
+export function offsetChangesText({ group, topic, to, moves, skipped, application }: GroupResetResult): string {
   const [, sign, distance] = SHIFT.exec(to.trim()) ?? [];
   const target = distance === undefined ? to : `shift ${sign === '-' ? 'back' : 'forward'} by ${distance} from the committed offset`;
   const rows = moves.map((reset) => [String(reset.partition), String(reset.from ?? 'none'), String(reset.offset), noteOf(reset)]);
@@ -17,6 +17,7 @@ export function offsetChangesText({ group, topic, to, moves, skipped }: GroupRes
     `${escapeInvisibleChars(group)} on ${topic}: ${target}`,
     formatTable([['PARTITION', 'FROM', 'TO', ''], ...rows]),
     ...skippedNote,
+    ...(application?.warnings ?? []),
   ].join('\n');
 }
 
@@ -29,6 +30,8 @@ function noteOf({ from, offset, asked, bounds }: OffsetReset): string {
 
 export function formatOffsetResetResult(result: GroupResetResult): string {
   const changes = offsetChangesText(result);
+  if (result.changed && result.application !== undefined)
+    return `${changes}\nApplication ${result.application.name} keeps its state, and continues at these offsets after "fams-ops launch".`;
   if (result.changed) return `${changes}\nOffsets committed and verified. Consumers will resume from them when they start.`;
   const hasChanges = result.moves.some(({ from, offset }) => from !== offset);
   return `${changes}\n${hasChanges ? 'No offsets were changed.' : 'The group is already at these offsets.'}`;

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import type { Bed } from '../bed/bed.js';
 
 /** Copies the CA certificate, and the key and certificate of fams-ops, to the operator's side. @returns their paths */
-export async function clientCertificate(bed: Bed, cluster = 'fams'): Promise<{ readonly ca: string; readonly own: string }> {
+export async function clientCertificate(bed: Bed, cluster = 'fams', host = 1): Promise<{ readonly ca: string; readonly own: string }> {
   const dir = join(bed.home, 'entry');
   await mkdir(dir, { recursive: true });
   const copy = async (name: string): Promise<string> => {
-    const { code, stdout, stderr } = await bed.exec(1, ['cat', `/home/fams/.fams-ops/${cluster}/conf/${name}`]);
+    const { code, stdout, stderr } = await bed.exec(host, ['cat', `/home/fams/.fams-ops/${cluster}/conf/${name}`]);
     if (code !== 0) throw new Error(stderr);
     await writeFile(join(dir, name), stdout, { mode: 0o600 });
     return join(dir, name);
@@ -17,8 +17,8 @@ export async function clientCertificate(bed: Bed, cluster = 'fams'): Promise<{ r
 }
 
 /** kcat flags for connecting to the internal listener with the admin certificate. */
-export async function adminKcatFlags(bed: Bed, cluster = 'fams'): Promise<readonly string[]> {
-  await clientCertificate(bed, cluster);
+export async function adminKcatFlags(bed: Bed, cluster = 'fams', host = 1): Promise<readonly string[]> {
+  await clientCertificate(bed, cluster, host);
   return adminFlags(bed);
 }
 

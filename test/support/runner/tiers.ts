@@ -21,6 +21,7 @@ export const TIERS: Readonly<Record<Tier, readonly string[]>> = {
     // As root, it writes a file of the system.
     'unit/support/fresh-machine',
     // Too slow for `npm test`.
+    'backup-model/applications',
     'backup-model/random-histories',
     'cli/command-lines',
     'cli/dashboard',
@@ -37,6 +38,7 @@ export const TIERS: Readonly<Record<Tier, readonly string[]>> = {
     'cli/terminal',
     'cli/verify',
     'jobs/',
+    'mirror-model/applications',
     'mirror-model/failover',
     'mirror-model/histories',
     'ssh/connection-pool',

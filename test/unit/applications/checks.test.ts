@@ -28,6 +28,7 @@ it.each<[string, Parameters<typeof problems>]>([
   ['a running one', [{}, {}]],
   ['a finished one', [{ state: 'stopped', pid: null, stoppedOnPurpose: true, isFinished: true }, {}]],
   ['one that waits for its trigger', [{}, {}, { intervalMs: 600_000, waitingSince: ago(500) }]],
+  ['one that waits for minOffsetsPerTrigger', [{}, {}, { maxDelayMs: 900_000, waitingSince: ago(500) }]],
   ['one that has recovered from crashes', [{ restarts: 5 }, {}]],
 ])('accepts %s', (_, situation) => expect(problems(...situation)).toEqual([]));
 
@@ -39,5 +40,8 @@ it.each<[RegExp, Parameters<typeof problems>]>([
   [/^crit: is held back, because it is missing/, [{}, { state: 'held', cause: 'checkpoint', reason: 'it is missing' }]],
   [/^crit: is not running/, [{ state: 'stopped', pid: null }, {}]],
   [/^warn: no query uses the state in .*old/, [{}, { unusedCheckpoint: '/checkpoints/totals/old/' }]],
+  [/^warn: query has its checkpoint in \/tmp\/x, a temporary directory/, [{}, {}, { checkpoint: '/tmp/x' }]],
+  [/^warn: .* a temporary directory/, [{}, {}, { checkpoint: `${paths.scratch}/x` }]],
+  [/^warn: query has skipped up to 10 records/, [{}, {}, { skipped: 10 }]],
   [/^warn: query has a temporary checkpoint/, [{}, {}, { hasTemporaryCheckpoint: true }]],
 ])('reports %s', (message, situation) => expect(problems(...situation)).toEqual([expect.stringMatching(message)]));

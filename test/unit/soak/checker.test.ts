@@ -177,7 +177,7 @@ describe('the schedule', () => {
     const steps = pairStepsOf({ seed: 1, operations: PAIR_OPERATION_NAMES, faults: FAULT_NAMES });
     const operations = Array.from({ length: 10 }, () => steps.next().value.operation);
     const sidesOf = (...names: readonly string[]): readonly string[] =>
-      operations.filter(({ name }) => names.includes(name)).map(({ commands }) => commands[0].side);
+      operations.filter(({ name }) => names.includes(name)).map(({ commands }) => commands.at(-1)?.side ?? '');
     expect(sidesOf('failover', 'killed-failover')).toEqual(['west', 'east', 'west', 'east']);
     for (const name of ['release', 'ca-rotation', 'replace']) expect(sidesOf(name).toSorted(), name).toEqual(['east', 'west']);
   });

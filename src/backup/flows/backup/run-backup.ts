@@ -37,6 +37,7 @@ import { sumOf } from '../../../util/collections.js';
 import type { SourceTopic } from '../../model/source-topic.js';
 import type { TopicAdditions } from '../../plan/topic-result.js';
 import type { TopicRun } from '../../plan/topic-run.js';
+import { concludeCheckpoints, saveApplications, summarizeCheckpoints } from './checkpoints.js';
 
 export interface BackupRequest extends TopicSelection {
   readonly dir: string;
@@ -68,11 +69,10 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   const { identity, manifest: previous } = await claimDirectory(dir, owner);
   // A clock that was ahead must not suspend the verification.
   const isCheckDue = checkEveryMs !== null && Math.abs(now - (previous?.checkedAt ?? -Infinity)) >= checkEveryMs;
-  if (isCheckDue && previous !== null) {
-    await setAsideDamagedFiles(dir, previous.copies, flow);
-    // The verification can take hours.
-    ids = await source.log.ids();
-  }
+  if (isCheckDue && previous !== null) await setAsideDamagedFiles(dir, previous.copies, flow);
+  const applications = await saveApplications(source.checkpoints ?? [], { ...request, isCheckDue }, now, flow);
+  // Both can take hours.
+  if ((isCheckDue && previous !== null) || applications.outcomes.size > 0) ids = await source.log.ids();
   const readRestores = await restoreReader(source, dir);
   const feature = await (source.participant ?? NO_BACKUP_PARTICIPANT).read(now, flow.signal);
   const state = await withProgressMessage(flow.sink, 'Reading topics and groups', () =>
@@ -81,12 +81,10 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   const { copies: before, hasLostDetails = false } =
     previous === null ? await rebuildCopies(dir, state.existing, now) : { copies: previous.copies };
   if (isCheckDue && previous === null) await setAsideDamagedFiles(dir, before, flow);
-  const report: Report = {
-    failures: [],
-    missing: [...feature.unread.map((one) => couldNotRead(...one)), ...state.missing, ...(hasLostDetails ? [REBUILT_MANIFEST] : [])],
-    notes: [],
-  };
-  if (previous === null && before.length > 0 && !hasLostDetails)
+  const missing = [...feature.unread.map((one) => couldNotRead(...one)), ...applications.missing, ...state.missing];
+  const report: Report = { failures: [], missing, notes: [...applications.notes] };
+  if (hasLostDetails) report.missing.push(REBUILT_MANIFEST);
+  else if (previous === null && before.length > 0)
     report.notes.push('The directory had no intact manifest, so this run continued after its data files.');
   const [cutoff, { clockOffsetMs }] = [pruningCutoff(keepMs, now, source, report), source];
   const context = { ...flow, source, dir, now, cutoff, clockOffsetMs, backupId: identity.id, previousAt: previous?.at ?? 0, readRestores };
@@ -94,9 +92,10 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   const pruned = await prune(copies, { ...state, restores: restoresInProgress(state, restores) }, request, context, report);
   report.notes.push(...deletionNotes(before, pruned.copies, state));
   const gaps = await reviewGaps(pruned.copies, request);
-  const isReported = ({ topic, closedAt }: TopicCopy): boolean => closedAt === null && !matchesAnyPattern(topic, request.exclude);
   const existing = [...state.existing.keys()].filter((topic) => isBackedUp(topic, source));
   const merged = feature.merge(previous, { existing, ...savedTopicsOf(gaps.copies, now) });
+  const mayPrune = report.failures.length === 0 && source.checkpoints !== undefined;
+  const checkpoints = await concludeCheckpoints(dir, applications, { copies: gaps.copies, previous }, mayPrune ? cutoff : -Infinity);
   const manifest: Manifest = {
     ...previous,
     ...merged.fields,
@@ -105,9 +104,10 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
     checkedAt: isCheckDue ? now : previous?.checkedAt,
     patterns: [...new Set([...(previous?.patterns ?? []), ...request.topics])],
     copies: [...gaps.copies],
+    checkpoints: checkpoints.entries.length === 0 ? undefined : [...checkpoints.entries],
     acls: state.acls,
     quotas: state.quotas,
-    missing: [...new Set([...report.missing, ...report.failures, ...gaps.copies.filter(isReported).flatMap(({ failures }) => failures)])],
+    missing: [...new Set([...report.missing, ...report.failures, ...currentFailuresOf(gaps.copies, request)])],
   };
   await commitManifest(dir, manifest);
   for (const path of pruned.obsolete) await rm(path, { recursive: true, force: true });
@@ -115,11 +115,15 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   if (report.failures.length > 0) throw incompleteBackupError([...report.failures], [...gaps.problems, ...lostRecordLines(summary)]);
   return {
     ...summary,
-    prunedBytes: pruned.bytes,
+    applications: await summarizeCheckpoints(dir, manifest, applications),
+    prunedBytes: pruned.bytes + (await checkpoints.prune()),
     missing: [...summary.missing, ...gaps.problems],
-    notes: [...report.notes, ...gaps.notes, ...merged.notes],
+    notes: [...report.notes, ...gaps.notes, ...merged.notes, ...checkpoints.notes],
   };
 }
+
+const currentFailuresOf = (copies: readonly TopicCopy[], { exclude }: BackupRequest): readonly string[] =>
+  copies.flatMap(({ topic, closedAt, failures }) => (closedAt === null && !matchesAnyPattern(topic, exclude) ? failures : []));
 
 function pruningCutoff(keepMs: number | null, now: number, { clockOffsetMs }: BackupSource, { notes }: Report): number {
   if (keepMs === null) return -Infinity;

@@ -17,7 +17,7 @@ import { readCommittedSnapshot } from '../../../streaming/live.js';
 import { readBrokerConfigs, type KafkaAdminContext } from '../../../run/kafka-context.js';
 import { readRestoreRecords, type RestoreRecordsRead } from '../restore-record-store.js';
 import { DATA_REQUEST_MS } from '../../../run/transfer.js';
-import type { BackupFeatures, BackupParticipant } from '../participants.js';
+import type { BackupFeatures, BackupParticipant, CheckpointSource } from '../participants.js';
 import { featureResourcesOf } from '../../../model/feature-resources.js';
 
 export interface BackupSource extends ReadOnlyCluster {
@@ -36,6 +36,8 @@ export interface BackupSource extends ReadOnlyCluster {
   /** Null if records have their own timestamps, or there are no samples. @param since time of the previous backup, or 0 */
   readonly samples: (since: number) => Promise<OffsetSamples | null>;
   readonly participant?: BackupParticipant;
+  /** Absent if fams-ops does not manage the cluster. */
+  readonly checkpoints?: readonly CheckpointSource[];
   readonly hotList: () => Promise<{ readonly topic: string; readonly snapshot: Buffer } | null>;
 }
 
@@ -52,6 +54,7 @@ export function inventorySource(
     isLegacy,
     internalTopics: [...cluster.topics.filter(({ internal }) => internal).map(({ name }) => name), ...features.internalTopics],
     participant: features.backupParticipantOf(resolved, live),
+    checkpoints: features.checkpointSourcesOf({ resolved, facts, live }),
     readAccess:
       users &&
       (async () => ({

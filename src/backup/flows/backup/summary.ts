@@ -5,6 +5,7 @@ import { sumOver, type TopicCopy } from '../../model/manifest.js';
 import type { TimeRange } from '../../live/partition-reader.js';
 import { pluralize } from '../../../util/text.js';
 import type { TopicAdditions } from '../../plan/topic-result.js';
+import type { BackedUpApplication } from './checkpoints.js';
 
 export interface BackedUpTopic extends TopicAdditions {
   readonly name: string;
@@ -32,6 +33,7 @@ export interface BackupResult {
   /** When the last backup began, ISO 8601 UTC. */
   readonly at: string;
   readonly topics: readonly BackedUpTopic[];
+  readonly applications: readonly BackedUpApplication[];
   readonly acls: number;
   readonly quotas: number;
   readonly prunedBytes: number;
@@ -68,6 +70,7 @@ export function summarizeBackup(
     source: identity.source,
     at: new Date(manifest.at).toISOString(),
     topics: topics.toSorted((a, b) => a.name.localeCompare(b.name, 'en')),
+    applications: [],
     acls: manifest.acls.length,
     quotas: manifest.quotas.length,
     prunedBytes: 0,

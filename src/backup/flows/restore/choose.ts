@@ -10,6 +10,8 @@ import { validateTopicName } from '../../../inventory/schema/fields.js';
 import { formatLocalTime } from '../../../util/local-time.js';
 
 export interface RestoreSelection extends TopicSelection {
+  /** The applications that get their saved checkpoint. They select no topic, so without `topics` or `copy` none is restored. */
+  readonly applications: readonly string[];
   /** The id of a copy, which also selects its topic. */
   readonly copy: string | null;
   readonly as: string | null;
@@ -30,6 +32,7 @@ const usageError = (problem: string, todo: string): AppError => new AppError('US
 /** Reads no data file. @throws AppError USAGE */
 export function selectTopics({ manifest }: Backup, selection: RestoreSelection): SelectedTopics {
   const { topics: patterns, exclude, as, until } = selection;
+  if (selection.applications.length > 0 && patterns.length === 0 && selection.copy === null) return { topics: [], notes: [] };
   const all = copiesByTopic(manifest.copies);
   const names = [...all.keys()];
   const [unmatched] = unmatchedPatterns(patterns, names);

@@ -14,7 +14,7 @@ type Skipped = (saved: PartitionCopy, offset: number) => number;
 const widthAfter = (offset: number, from: number, next: number): number => Math.max(0, next - Math.max(from, offset));
 
 /** Upper bounds of the records that a group had not read and will not get, with the reason. */
-const SKIPS: readonly (readonly [Skipped, string])[] = [
+export const SKIPS: readonly (readonly [Skipped, string])[] = [
   [({ first, pruned }, offset) => Math.min(pruned, widthAfter(offset, 0, first)), 'that --keep has pruned'],
   [({ lost, lostUpTo = 0 }, offset) => Math.min(lost, widthAfter(offset, 0, lostUpTo)), 'that Kafka deleted before they were backed up'],
   [

@@ -16,6 +16,7 @@ import { groupByTopic, partitionName } from '../../../model/plan/replicas.js';
 import type { RestoreLedger } from './apply.js';
 import { translateOffsets, type TopicRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
+import { withApplicationState } from '../../../model/queries/application-groups.js';
 
 export interface RestoredGroup {
   readonly name: string;
@@ -106,8 +107,13 @@ export function decideGroup(group: TranslatedGroup, current: GroupWithOffsets | 
   return { offsets, isRunning: isGroupActive(current, now) === true && (hasForeignCommit || isPeriodic) };
 }
 
-export const readTargetGroups = async ({ admin, retrier }: RestoreTarget): Promise<ReadonlyMap<string, GroupWithOffsets>> =>
-  indexByName((await retrier.run(() => admin.groups())).groups);
+export const readTargetGroups = async ({
+  admin,
+  retrier,
+  resolved,
+  facts,
+}: RestoreTarget): Promise<ReadonlyMap<string, GroupWithOffsets>> =>
+  indexByName((await retrier.run(() => admin.groups())).groups.map((group) => withApplicationState(group, { resolved, facts })));
 
 /** @param now by the hosts' clocks */
 export async function restoreGroups(

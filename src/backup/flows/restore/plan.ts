@@ -14,18 +14,20 @@ import { foreignRecordsError, planTopicRestore, type RestoreRequest, type TopicR
 import type { RestoreTarget } from './target.js';
 import { copyProblems, missingRecordNotes, settingNotes, untilNotes } from './topic-notes.js';
 import { featureResourcesOf } from '../../../model/feature-resources.js';
-import type { ParticipantRestore } from '../participants.js';
+import type { ApplicationRestore, ParticipantRestore } from '../participants.js';
 import { effectiveConfigOf } from '../../model/copies.js';
 import { producibleBatches } from '../../live/rebatch.js';
 import { BatchRejectedError } from '../../../model/record-log.js';
 import { decodeContent } from '../../../wire/kafka-4/raw-batch.js';
 import { maxBatchBytesOf } from './final-config.js';
 import { writeError } from './write-partition.js';
+import { checkpointRestoreContextOf } from './restored-logs.js';
 
 export interface RestorePlan {
   readonly topics: readonly (TopicRestore & { readonly timeRange: TimeRange | null })[];
   readonly groups: readonly TranslatedGroup[];
   readonly feature: ParticipantRestore;
+  readonly applications: readonly ApplicationRestore[];
   /** Whether the backup has everything that its last run was to save. */
   readonly isComplete: boolean;
   readonly notes: readonly string[];
@@ -34,7 +36,9 @@ export interface RestorePlan {
 export async function planRestore(backup: Backup, request: RestoreRequest, target: RestoreTarget): Promise<RestorePlan> {
   const selected = selectTopics(backup, request);
   const { isLegacy } = backup.identity;
-  const [problems, notes] = [new Set(backup.manifest.missing), [...selected.notes]];
+  // After the loss of a host, the last backup is partial for the very checkpoint that is to be restored.
+  const problems = new Set(request.applications.length > 0 && selected.topics.length === 0 ? [] : backup.manifest.missing);
+  const notes = [...selected.notes];
   const topics: RestorePlan['topics'][number][] = [];
   for (const copies of selected.topics) {
     requireOrdinaryTopic(request.as ?? copies[0].topic, target);
@@ -64,10 +68,11 @@ export async function planRestore(backup: Backup, request: RestoreRequest, targe
   );
   const groups = request.staging ? [] : await translateGroups(topics);
   const feature = await target.participant(backup.manifest, topics, request);
-  if (feature.names.length === 0) requireWork(topics, groups, request);
+  const applications = request.staging ? [] : await target.planCheckpoints(checkpointRestoreContextOf(backup, request, topics, target));
+  if (feature.names.length === 0 && applications.every(({ apply }) => apply === null)) requireWork(topics, groups, request);
   if (!request.staging) notes.push(...groupNotes(topics, groups, await readTargetGroups(target), target.now));
   const partial = [...problems].map((reason) => `The last backup was partial. ${reason}`);
-  return { topics, groups, feature, isComplete: problems.size === 0, notes: [...partial, ...notes, ...feature.notes] };
+  return { topics, groups, feature, applications, isComplete: problems.size === 0, notes: [...partial, ...notes, ...feature.notes] };
 }
 
 function requireOrdinaryTopic(name: string, { resolved }: RestoreTarget): void {

@@ -16,16 +16,19 @@ import { readRestoreRecords, requireMajority, saveRestoreRecords } from '../rest
 import { DATA_REQUEST_MS, Retrier } from '../../../run/transfer.js';
 import type { Run } from '../../../run/run.js';
 import { readBrokerConfigs, requireClusterMetadata } from '../../../run/kafka-context.js';
-import type { BackupFeatures, RestoreParticipant } from '../participants.js';
+import type { BackupFeatures, CheckpointRestorer, RestoreParticipant } from '../participants.js';
+import type { FactsByHost } from '../../../model/facts.js';
 
 export interface RestoreTarget {
   readonly sink: EventSink;
   /** The clock for retries and waits. */
   readonly clock: Clock;
   readonly resolved: ResolvedCluster;
+  readonly facts: FactsByHost;
   readonly live: LiveCluster;
   readonly admin: KafkaAdmin;
   readonly participant: RestoreParticipant;
+  readonly planCheckpoints: CheckpointRestorer;
   readonly retrier: Retrier;
   /** The topics include the configs that they inherit. */
   readonly metadata: ClusterMetadata;
@@ -58,7 +61,9 @@ export async function observeTarget(run: Run, features: BackupFeatures): Promise
     resolved,
     live,
     admin,
+    facts,
     participant: features.restoreParticipantOf(resolved, live, ids, run.options),
+    planCheckpoints: features.checkpointRestorerOf({ resolved, facts, live }),
     retrier: new Retrier(admin, live.signal, clock),
     metadata: withTopicDefaults(metadata, configs),
     defaults: Object.fromEntries([...topicDefaults].map(([key, { value }]) => [key, value ?? ''])),

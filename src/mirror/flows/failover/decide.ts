@@ -45,6 +45,7 @@ export async function decideFailover(
     topics: record.takeover.length > 0 ? topicsOf(record.takeover) : record.topics.map(({ name }) => ({ name, lastCopied: null })),
     lag: null,
     groups: [],
+    applications: [],
     keptGroups: null,
     differences: [],
     resumes: [],

@@ -6,12 +6,14 @@ import type { PairMember, Pause, Wait } from '../../model/member.js';
 import type { FailoverState } from '../../model/roles.js';
 import type { ObservedPair } from '../../plan/plan.js';
 import { formatRecordTime } from '../../../util/local-time.js';
+import type { CarriedApplication, FailoverParticipant } from './participant.js';
 
 export type FailoverMode = 'planned' | 'source-lost' | 'abort';
 
 export interface FailoverRequest {
   readonly allow: readonly RiskName[];
   readonly pause: Pause;
+  readonly participant: FailoverParticipant;
   /** Called while a whole topic is compared. */
   readonly onProgress: (topic: string, fraction: number) => void;
 }
@@ -55,6 +57,8 @@ export interface FailoverReport {
   /** The records left to copy when the failover was planned; null if unknown. */
   readonly lag: number | null;
   readonly groups: readonly TranslatedGroup[];
+  /** Empty if this run has only finished or aborted a failover. */
+  readonly applications: readonly CarriedApplication[];
   /** The groups with offsets that the new primary has and the old one lacks; null if they were not compared. */
   readonly keptGroups: readonly string[] | null;
   /** The users whose supplied password is not on this machine, so that the new primary may have an earlier one. */

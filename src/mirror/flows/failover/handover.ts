@@ -44,12 +44,15 @@ import {
 } from '../../live/steps.js';
 import { translateGroups, type Translation } from '../../live/translate.js';
 import { sumOf } from '../../../util/collections.js';
+import type { GroupWithOffsets } from '../../../model/observed.js';
+import type { ApplicationHandover } from './participant.js';
 
 const TOPICS_CHANGED = 'topics have changed';
 
 export interface Handover extends Pair, Pick<CheckedLogs, 'proven'> {
   /** The topics as they are on the old primary. */
   readonly topics: readonly MirrorTopic[];
+  readonly applications: ApplicationHandover;
   /** The standby's epoch. */
   readonly epoch: number;
 }
@@ -59,7 +62,7 @@ export async function handOver(
   handover: Handover,
   context: FailoverContext,
 ): Promise<{ readonly groups: readonly TranslatedGroup[]; readonly blockedMs: number }> {
-  const { primary, standby, topics, epoch } = handover;
+  const { primary, standby, topics, applications, epoch } = handover;
   const { step, wait } = context;
   const [source, target] = [primary.member, standby.member];
   const partitions = partitionsOf(topics);
@@ -71,6 +74,8 @@ export async function handOver(
       partitions.map((one) => ({ ...one, offset: offsetOf(offsets, one) })),
       wait,
     );
+  const positions =
+    applications.applications().length === 0 ? [] : await step('Copying the checkpoints of the applications', applications.copy);
   await step(`Preparing the mirror from ${target.name} to ${source.name}`, async () => {
     await amendRecord(target, { phase: 'handover' });
     await amendRecord(source, { role: 'primary', epoch, phase: 'handover' });
@@ -92,7 +97,7 @@ export async function handOver(
     await stopMirror(target);
     return waitUntilStable(target, partitions, wait);
   });
-  const moved = await step('Translating the group offsets', () => moveGroups(handover, context));
+  const moved = await step('Translating the group offsets', () => moveGroups(handover, positions, context));
   const groups = moved.map(({ name, unread, reread, missing }) => ({ name, unread, reread, missing }));
   await step(`Starting the mirror on ${source.name}`, async () => {
     await startReverseAt(starts);
@@ -164,8 +169,15 @@ async function catchUp({ primary, standby, topics }: Handover, wait: Wait): Prom
   }
 }
 
-async function moveGroups({ primary, standby, topics }: Handover, { allow }: FailoverContext): Promise<readonly Translation[]> {
-  const groups = await translateGroups(primary.member, standby.member, topics, groupsOn(await primary.member.groups(), topics, standby));
+/** @param positions those of the applications' queries */
+async function moveGroups(
+  { primary, standby, topics, applications }: Handover,
+  positions: readonly GroupWithOffsets[],
+  { allow }: FailoverContext,
+): Promise<readonly Translation[]> {
+  const own = groupsOn(await primary.member.groups(), topics, standby);
+  const translations = await translateGroups(primary.member, standby.member, topics, [...own, ...positions]);
+  const groups = translations.slice(0, own.length);
   const lacking = groups
     .filter(({ missing }) => missing > 0)
     .map(({ name, missing }) => `${pluralize(missing, 'record')} of group ${escapeInvisibleChars(name)}`);
@@ -176,6 +188,7 @@ async function moveGroups({ primary, standby, topics }: Handover, { allow }: Fai
       ],
     });
   for (const { group, offsets } of groups) await standby.member.commit(group, offsets);
+  await applications.setPositions(translations);
   return groups;
 }
 

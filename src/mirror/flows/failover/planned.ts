@@ -54,6 +54,7 @@ export async function decideHandover({ pair, record, plan: base, request }: Fail
   // A resumed run compares the logs only once the mirror has caught up again.
   const { differences, proven } = isResumed ? { differences: [], proven: [] } : await checkLogs({ primary, standby, topics }, request);
   const unchecked = usersWithUncheckedPassword(standby);
+  const applications = await request.participant.planHandover({ primary, standby }, topics);
   const plan: FailoverReport = {
     ...base,
     differences,
@@ -61,15 +62,20 @@ export async function decideHandover({ pair, record, plan: base, request }: Fail
     topics: topics.map(({ name }) => ({ name, lastCopied: null })),
     lag: readiness.lag,
     groups: readiness.groups.map((group) => ({ ...group, reread: 0, missing: 0 })),
+    applications: applications.applications(),
     keptGroups: readiness.keptGroups,
     ...(unchecked.length > 0 && { uncheckedPasswords: unchecked }),
   };
   const run = async (context: FailoverContext): Promise<FailoverReport> => {
-    const result = await handOver({ primary, standby, topics, proven, epoch: record.epoch }, context).catch((error: unknown) =>
-      abortAfterFailure(error, { primary, standby }, context),
+    const result = await handOver({ primary, standby, topics, proven, applications, epoch: record.epoch }, context).catch(
+      (error: unknown) => abortAfterFailure(error, { primary, standby }, context),
     );
-    const problems = [...(await retentionProblems(primary, topics)), ...(await reverseMirrorProblems(primary.member, context))];
-    return { ...plan, ...result, problems };
+    const problems = [
+      ...(await applications.finish()),
+      ...(await retentionProblems(primary, topics)),
+      ...(await reverseMirrorProblems(primary.member, context)),
+    ];
+    return { ...plan, ...result, applications: applications.applications(), problems };
   };
   return { plan, run, changesPeer: true };
 }

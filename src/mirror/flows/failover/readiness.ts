@@ -17,6 +17,7 @@ import {
 import { offsetOf, partitionsOf, type PairMember, type MirrorTopic, type Offsets, type Pair, type Pause } from '../../model/member.js';
 import { sumOf } from '../../../util/collections.js';
 import { formatDecimalBytes } from '../../../util/units.js';
+import { applicationComponentOf } from '../../../model/queries/applications.js';
 
 /** A member with a pattern subscription shows its topics only by its assignment. */
 export function activeGroupErrors(
@@ -38,9 +39,15 @@ export function activeGroupErrors(
     active.map(({ name }) => escapeInvisibleChars(name)),
     20,
   );
+  const applications = active.filter(({ name, members }) => members?.some(({ id }) => id === applicationComponentOf(name)));
   return [
     new AppError('RISK_REFUSED', `These groups have active members on ${member.name}: ${names}.`, {
-      todo: ['Stop their consumers, then run the same command again.'],
+      todo: [
+        ...applications.map(({ name }) => `Stop the application with "fams-ops stop ${name} -i ${member.cluster.file}".`),
+        applications.length === active.length
+          ? 'Then run the same command again.'
+          : 'Stop their consumers, then run the same command again.',
+      ],
     }),
   ];
 }

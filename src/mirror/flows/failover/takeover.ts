@@ -144,8 +144,10 @@ export async function decideTakeover({ pair, record, peerRecord, plan: base, req
     // Groups that cannot be read must not keep an operator from taking over.
     resumptionsOf(own, stable).catch((error: unknown) => (error instanceof AppError ? null : Promise.reject(toAppError(error)))),
   ]);
+  const losses = await request.participant.planTakeover(base.standby);
   const plan = {
     ...base,
+    applications: losses.applications,
     epoch,
     topics: topicsOf(takeover),
     differences,
@@ -153,6 +155,7 @@ export async function decideTakeover({ pair, record, peerRecord, plan: base, req
     ...(rejected.length > 0 && { rejectedPasswords: rejected }),
   };
   const run = async (context: FailoverContext): Promise<FailoverReport> => {
+    await losses.run();
     await takeOver(member, { ...record, phase: null, takeover: [] }, epoch, context);
     return { ...plan, topics: topicsOf(member.record()?.takeover ?? []) };
   };

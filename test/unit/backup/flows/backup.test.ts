@@ -197,7 +197,7 @@ describe('backup', () => {
     );
     const backup = await openBackup(dir);
     const chosen = (until: number | null): number =>
-      selectTopics(backup, { topics: [], exclude: [], copy: null, as: null, until }).topics.length;
+      selectTopics(backup, { topics: [], exclude: [], applications: [], copy: null, as: null, until }).topics.length;
     expect([chosen(101 * DAY_MS), chosen(103 * DAY_MS), chosen(null)]).toEqual([1, 0, 0]);
   });
 

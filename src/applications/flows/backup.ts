@@ -1,0 +1,77 @@
+// The applications' part in `backup`: which checkpoints it saves, and what it says of the others.
+import type { CheckpointBackup, CheckpointSource } from '../../backup/flows/participants.js';
+import type { TopicCopy } from '../../backup/model/manifest.js';
+import { AppError } from '../../errors/app-error.js';
+import { applicationNameOf } from '../../model/queries/applications.js';
+import { isSelected, type TopicSelection } from '../../model/queries/topic-patterns.js';
+import { formatList } from '../../util/text.js';
+import { afterMoves } from '../model/changes.js';
+import type { ApplicationCheckpoint, CheckpointCopy, CheckpointDescription } from '../model/checkpoint.js';
+import { EARLIER_LAUNCHER, ONLY_STRUCTURED_QUERIES } from '../model/consequences.js';
+import { isOnDisk } from '../model/places.js';
+import { offsetsIn } from '../model/queries.js';
+import { checkpointsOf, isStandby, type ObservedHosts } from './checkpoints.js';
+
+const skipped = (...notes: readonly string[]): CheckpointBackup => ({ read: null, notes, uncoveredBy: () => null });
+
+export function checkpointSourcesOf(observed: ObservedHosts): readonly CheckpointSource[] {
+  const declared = checkpointsOf(observed);
+  const installed = new Set([...observed.facts.values()].flatMap(({ applications = [] }) => applications.map(applicationNameOf)));
+  const undeclared = [...installed].filter((name) => !declared.some((one) => one.name === name));
+  const skip = (application: string, reason: string): CheckpointSource => ({
+    application,
+    plan: () => Promise.resolve(skipped(`The checkpoint of application ${application} is not saved, because ${reason}.`)),
+  });
+  return [
+    ...declared.map((one) => (isStandby(observed) ? skip(one.name, 'this cluster is the standby') : checkpointSourceOf(one))),
+    ...undeclared.map((name) => skip(name, 'this inventory does not declare it')),
+  ];
+}
+
+export const checkpointSourceOf = (application: ApplicationCheckpoint): CheckpointSource => ({
+  application: application.name,
+  plan: (selection) => planBackup(application, selection),
+});
+
+async function planBackup({ name, mayHaveQueries, current }: ApplicationCheckpoint, selection: TopicSelection): Promise<CheckpointBackup> {
+  const unsupported = `The state of application ${name} in ${current.location} is not saved, and would be lost with that directory: ${ONLY_STRUCTURED_QUERIES}.`;
+  if (!mayHaveQueries) return skipped(unsupported);
+  const stored = await current.read();
+  const { queries, lost, hasRun, isOutdated, record } = stored;
+  if (stored.isOfEarlierLauncher && queries.length === 0 && lost.length === 0)
+    return skipped(`The checkpoint of application ${name} is not saved: ${EARLIER_LAUNCHER}.`);
+  if (!hasRun && (isOutdated || queries.length === 0)) return skipped();
+  // The newest saved checkpoint is then the best one, and must stay the newest.
+  if (isOutdated || lost.length > 0 || Object.keys(record).length === 0)
+    throw new AppError('NOT_READY', `${lost[0] ?? current.location} on ${current.host} is missing or outdated; see "fams-ops verify".`, {
+      todo: [],
+    });
+  if (queries.length === 0) return skipped(unsupported);
+  if (selection.topics.length > 0 && !queries.some(({ topicIds }) => Object.keys(topicIds).some((topic) => isSelected(topic, selection))))
+    return skipped(`The checkpoint of application ${name} is not saved, because it reads none of the selected topics.`);
+  let copy: CheckpointCopy | undefined;
+  return {
+    read: (isKnown) => (copy = current.copy(stored, isKnown)),
+    notes: [
+      ...(!stored.isOfEarlierLauncher || stored.install !== null
+        ? []
+        : [`Only the checkpoints of application ${name} in ${current.location} are saved: ${EARLIER_LAUNCHER}.`]),
+      ...queries
+        .filter(({ location }) => !isOnDisk(location))
+        .map(({ location }) => `The backup has only the position of application ${name}; its state stays in ${location}.`),
+    ],
+    uncoveredBy: (copies) => describeUncovered(name, copy?.description() ?? stored, copies),
+  };
+}
+
+/** A query that reads uncommitted records can be ahead of the backup, which stops at an open transaction. */
+function describeUncovered(name: string, description: CheckpointDescription, copies: readonly TopicCopy[]): string | null {
+  const topics = afterMoves(description).flatMap(({ positions, topicIds }) =>
+    offsetsIn(positions).flatMap(({ topic, partition, offset }) => {
+      const copy = copies.findLast((one) => one.topic === topic && one.topicId === topicIds[topic]);
+      return copy !== undefined && offset > (copy.partitions[partition]?.position ?? 0) ? [topic] : [];
+    }),
+  );
+  if (topics.length === 0) return null;
+  return `Application ${name} has read records of ${formatList([...new Set(topics)])} that this run has not saved. A restore of them prefers an earlier checkpoint, so none is pruned.`;
+}
