@@ -12,6 +12,20 @@ const BUSY_QUERY = `
 const scriptWith = (directory: string): string =>
   TOTALS_SCRIPT.replace('["FAMS_OPS_CHECKPOINT"]', `$& + "/${directory}"`).replace('\n(totals.writeStream', `${BUSY_QUERY}$&`);
 
+const TRIGGERS = `
+import json, os
+from pyspark.sql import SparkSession
+kafka = json.load(open(os.environ["FAMS_OPS_KAFKA_OPTIONS"]))
+spark = SparkSession.builder.getOrCreate()
+def query(name, **options):
+    rows = spark.readStream.format("kafka").options(**kafka, **options).option("subscribe", "in").load().select("value")
+    return rows.writeStream.option("checkpointLocation", os.environ["FAMS_OPS_CHECKPOINT"] + "/" + name)
+query("real-time").format("kafka").options(**kafka).option("topic", "out").outputMode("update").trigger(realTime="30 seconds").start()
+query("continuous").format("noop").trigger(continuous="2 seconds").start()
+query("waiting", minOffsetsPerTrigger=1000).format("noop").trigger(processingTime="2 seconds").start()
+spark.streams.awaitAnyTermination()
+`;
+
 const options = { hosts: 1, rootfs: 'python', generation: KAFKA_4, inventory: TOTALS_INVENTORY, timeout: 600_000 } as const;
 
 describeCluster('an application with two queries', options, ({ fams, kcat }) => {
@@ -38,5 +52,26 @@ describeCluster('an application with two queries', options, ({ fams, kcat }) => 
     expect(verify?.checks.filter(({ status }) => status === 'warn').map(({ message }) => message)).toEqual([
       expect.stringMatching(/^no query uses the state in .*\/totals\/totals\//),
     ]);
+  });
+
+  it('launches real-time, continuous and waiting queries, and a restart repeats no real-time batch', async () => {
+    writeBesideInventory(fams, TOTALS.file, TRIGGERS);
+    await fams.writeInventory({
+      topics: [...(TOTALS_INVENTORY.topics ?? []), ...['in', 'out'].map((name) => ({ name, partitions: 1 }))],
+      users: [{ name: 'etl', read: ['orders', 'in'], write: ['totals', 'out'] }],
+      applications: [{ ...TOTALS, cores: 4 }],
+    });
+    await fams.run('provision');
+    await fams.succeedDespite(['application.progress'], 'launch');
+    expect((await application())?.queries.toSorted((a, b) => a.name.localeCompare(b.name))).toMatchObject([
+      { name: 'continuous', intervalMs: 2000 },
+      { name: 'real-time', intervalMs: 30_000 },
+      { name: 'waiting', maxDelayMs: 900_000 },
+    ]);
+    await kcat.produce('in', ['before']);
+    await expect.poll(() => kcat.consume('out'), { timeout: 120_000 }).toEqual(['before']);
+    await fams.succeedDespite(['application.progress'], 'restart', 'totals');
+    await kcat.produce('in', ['after']);
+    await expect.poll(() => kcat.consume('out'), { timeout: 120_000 }).toEqual(['before', 'after']);
   });
 });

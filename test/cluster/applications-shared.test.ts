@@ -98,6 +98,20 @@ for (const [title, storage] of Object.entries(STORAGES)) {
       for (const worker of workers) await expectOnlyExecutorLogs(bed, worker);
     });
 
+    it('keeps its checkpoint, with translated offsets, if its input topic is restored', async () => {
+      const backup = join(bed.home, 'backup');
+      await kcat.produceKeyed('orders', ['key0:0'], '-X', 'transactional.id=shop');
+      await expectExactTotals(kcat);
+      await fams.succeed('stop', 'totals');
+      await sendOrders(kcat);
+      await fams.succeed('backup', backup);
+      await faults.adminTool(1, 'kafka-topics.sh', '--delete', '--topic', 'orders');
+      const { applications } = (await fams.succeed('restore', backup, '--topics', 'orders', '--yes')).result;
+      expect(applications).toMatchObject([{ checkpoint: 'translated' }]);
+      await fams.succeed('launch');
+      await expectExactTotals(kcat);
+    });
+
     it.skipIf(isS3)('needs no --allow for a restart of Spark', async () => {
       await fams.succeed('restart', 'spark-master', 'spark-worker');
       await expectExactTotals(kcat);

@@ -25,7 +25,7 @@ const HELP = `npm run soak -- [--seed N] [--minutes M]   runs random operations 
   --faults NAME,...       only these of: ${FAULT_NAMES.join(', ')}
   --connect               also copies a PostgreSQL table with Kafka Connect, and adds the operations ${PIPELINE_OPERATION_NAMES.join(', ')} and the faults ${PIPELINE_FAULT_NAMES.join(', ')}
   --applications          also runs a PySpark application, and adds the operations ${APPLICATION_OPERATION_NAMES.join(', ')}; not with --connect
-  --standby               runs a primary and its standby instead, with these operations: ${PAIR_OPERATION_NAMES.join(', ')}
+  --standby               runs a primary and its standby instead, with the application and these operations: ${PAIR_OPERATION_NAMES.join(', ')}
   --lose-records          then destroys records, to show that the checker fails
   --list                  prints the steps without running them`;
 

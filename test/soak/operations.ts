@@ -36,7 +36,7 @@ export type Operation = (state: DesiredState, random: Random, step: number) => P
 const ROLLING_RESTART_LINES = 30;
 const REASSIGNMENT_LINES = 18;
 const RENEWAL_LINES = 5;
-const LAUNCH_LINES = 8;
+export const LAUNCH_LINES = 8;
 /** Several throttled batches, so that a fault can strike between and during them. */
 const SMALL_BATCHES = ['--batch', '4MB', '--throttle', '2MB', '--pause-above', '5000'];
 
@@ -96,6 +96,10 @@ const renewBadly: Operation = (state, random) => {
   return { title: `renew with ${defect.name}, then correctly`, commands: [refused, renewal(state, RENEWAL_LINES)] };
 };
 
+/** host.config warns that the nodes trust the old CA, until the next `provision` drops it. */
+export const hasLaunchedDuringRotation = ({ code, error, findings }: CommandResult): boolean =>
+  code === 0 || (code === 3 && error === null && findings.every((finding) => finding.id === 'host.config' && !isAboutApplication(finding)));
+
 const rotateCa: Operation = (state) => {
   let oldCa = '';
   const trusted = ({ hosts }: SoakCluster, host: number): Promise<string> => hosts.run(host, ['cat', `${BASE}/conf/ca.crt`]);
@@ -111,13 +115,7 @@ const rotateCa: Operation = (state) => {
   const title = 'rotate the CA';
   const rotate: Command = { ...provision(state, 2 * ROLLING_RESTART_LINES, '--new-certificates'), prepare };
   if (state.application === null) return { title, commands: [{ ...rotate, confirm }] };
-  const reissue: Command = {
-    ...launch(state),
-    // host.config warns that the nodes trust the old CA, until the next `provision` drops it.
-    isDone: ({ code, error, findings }) =>
-      code === 0 ||
-      (code === 3 && error === null && findings.every((finding) => finding.id === 'host.config' && !isAboutApplication(finding))),
-  };
+  const reissue: Command = { ...launch(state), isDone: hasLaunchedDuringRotation };
   const dropOldCa: Command = { ...provision(state, ROLLING_RESTART_LINES), confirm };
   return { title, commands: [{ ...rotate, lines: ROLLING_RESTART_LINES }, reissue, dropOldCa] };
 };

@@ -1,4 +1,4 @@
-// The PySpark application of --applications: its script, Python on its host, and the observation of its output topic.
+// The PySpark application of --applications and --standby: its script, Python on its host, and the observation of its output topic.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,7 +8,7 @@ import { Kcat } from '../../support/clients/kcat.js';
 import { waitUntil } from '../../support/runner/wait-until.js';
 import type { NumberedRecord } from '../checker.js';
 import type { Site } from '../site.js';
-import { SCRIPT_FILE, TOTALS_TOPIC, type DesiredApplication } from './inventory.js';
+import { APPLICATION, SCRIPT_FILE, TOTALS_TOPIC, type DesiredApplication } from './inventory.js';
 import { compareTotals, lastTotals, type Totals } from './totals.js';
 
 const SCRIPT = new URL('totals.py', import.meta.url);
@@ -36,9 +36,9 @@ export function writeScript({ bed }: Site, { version, isBroken }: DesiredApplica
   writeFileSync(file, `VERSION, IS_BROKEN = ${version}, ${isBroken ? 'True' : 'False'}\n${readFileSync(SCRIPT, 'utf8')}`);
 }
 
-async function readTotals({ bed }: Site): Promise<Totals> {
+async function readTotals({ bed, name, hostNumbers: [host = 1] }: Site): Promise<Totals> {
   // A CA rotation replaces the admin certificate, so it is copied for each read.
-  return lastTotals(await new Kcat(bed, [1], 9094, await adminKcatFlags(bed)).records(TOTALS_TOPIC));
+  return lastTotals(await new Kcat(bed, [host], 9094, await adminKcatFlags(bed, name, host)).records(TOTALS_TOPIC));
 }
 
 /** Waits until this version has raised the count of every partition. A batch that is only repeated raises none. */
@@ -49,6 +49,11 @@ export async function expectNewTotals(site: Site, { version }: DesiredApplicatio
     const raised = totals.filter(([partition, total]) => total.version === version && total.count > (before.get(partition)?.count ?? 0));
     return raised.length === partitions || `${raised.length} of ${partitions} partitions have new totals: ${JSON.stringify(totals)}`;
   });
+}
+
+export async function lastBatchOn({ hosts, base }: Site, { host }: DesiredApplication): Promise<number> {
+  const names = await hosts.run(host, ['ls', `${base}/checkpoints/${APPLICATION}/commits`]);
+  return Math.max(-1, ...(names.match(/^\d+$/gm) ?? []).map(Number));
 }
 
 /** To be called once the producer has stopped. @returns the problems */

@@ -1,8 +1,12 @@
 // The operations of the soak with --standby. Each is planned from the seed alone, as the commands that the manual gives for it.
 import type { Random } from '../../world/random.js';
+import { installPython } from '../application/application.js';
+import { APPLICATION } from '../application/inventory.js';
+import type { CommandResult } from '../cli.js';
 import { RELEASES, USER } from '../inventory.js';
+import { hasLaunchedDuringRotation, LAUNCH_LINES } from '../operations.js';
 import type { Site } from '../site.js';
-import { HOSTS, otherSide, WEST, type PairState, type Side } from './inventory.js';
+import { applicationOn, HOSTS, otherSide, WEST, type PairState, type Side } from './inventory.js';
 
 export interface PairCommand {
   /** Whose inventory the command gets. */
@@ -14,6 +18,8 @@ export interface PairCommand {
   readonly killAfter?: number;
   /** `failover`: the consumer stops first, and the producer goes on. `restart`: both stop, because their config changes. */
   readonly clients?: 'failover' | 'restart';
+  /** By default, the exit code must be 0. */
+  readonly isDone?: (result: CommandResult) => boolean;
   readonly prepare?: (site: Site) => Promise<void>;
   /** Observes the effect once the command has succeeded. @throws if it is missing */
   readonly confirm?: (site: Site) => Promise<void> | void;
@@ -52,22 +58,24 @@ export const issuePassword = (side: Side): PairCommand => ({
   confirm: (site) => site.learnPassword(USER),
 });
 
-const failOver: Operation = (state) => {
-  const side = otherSide(state.primary);
-  const command: PairCommand = { side, args: () => ['failover', '--yes'], lines: FAILOVER_LINES, clients: 'failover' };
-  return { title: `fail over to ${side}`, state: { ...state, primary: side }, commands: [command] };
-};
+const launch = (side: Side): PairCommand => ({ side, args: () => ['launch'], lines: LAUNCH_LINES });
 
-const killFailover: Operation = (state, side, random) => {
-  const planned = failOver(state, side, random);
-  const [command] = planned.commands;
-  const killAfter = random.between(PLAN_LINES + 1, FAILOVER_LINES);
+const launchIfPrimary = ({ primary }: PairState, side: Side): readonly PairCommand[] => (side === primary ? [launch(side)] : []);
+
+function failoverFrom(state: PairState, killAfter: number | null): PairOperation {
+  const side = otherSide(state.primary);
+  const stop: PairCommand = { side: state.primary, args: () => ['stop', APPLICATION], lines: 0 };
+  const command: PairCommand = { side, args: () => ['failover', '--yes'], lines: FAILOVER_LINES, clients: 'failover' };
   return {
-    ...planned,
-    title: `${planned.title}, killed after line ${killAfter} and repeated`,
-    commands: [{ ...command, lines: 0, killAfter }, command],
+    title: `fail over to ${side}${killAfter === null ? '' : `, killed after line ${killAfter} and repeated`}`,
+    state: { ...state, primary: side },
+    commands: [stop, ...(killAfter === null ? [] : [{ ...command, lines: 0, killAfter }]), command, launch(side)],
   };
-};
+}
+
+const failOver: Operation = (state) => failoverFrom(state, null);
+
+const killFailover: Operation = (state, _side, random) => failoverFrom(state, random.between(PLAN_LINES + 1, FAILOVER_LINES));
 
 const changeRelease: Operation = (state, side) => {
   const [older, newer] = RELEASES;
@@ -83,7 +91,7 @@ const changeRelease: Operation = (state, side) => {
   return {
     title: `${release === newer ? 'upgrade' : 'roll back'} ${describeSide(state, side)} to ${release}`,
     state: { ...state, releases: { ...state.releases, [side]: release } },
-    commands: [{ ...restartingProvision(side, 1), confirm }],
+    commands: [{ ...restartingProvision(side, 1), confirm }, ...launchIfPrimary(state, side)],
   };
 };
 
@@ -98,31 +106,44 @@ const rotateCa: Operation = (state, side) => {
       if ((await trusted(site, host)).includes(oldCa)) throw new Error(`host ${host} still trusts the old CA`);
     }
   };
-  const rotation = { ...restartingProvision(side, 2, '--new-certificates'), prepare, confirm };
-  const afterwards: readonly PairCommand[] =
-    side === state.primary
-      ? [
-          { side: otherSide(side), args: () => ['provision'], lines: 3 },
-          { ...issuePassword(side), clients: 'restart' },
-        ]
-      : [issuePassword(side)];
-  return { title: `rotate the CA of ${describeSide(state, side)}`, state, commands: [rotation, ...afterwards] };
+  const title = `rotate the CA of ${describeSide(state, side)}`;
+  if (side !== state.primary)
+    return { title, state, commands: [{ ...restartingProvision(side, 2, '--new-certificates'), prepare, confirm }, issuePassword(side)] };
+  // The nodes trust the old CA until the application has its new certificate.
+  const commands: PairOperation['commands'] = [
+    { ...restartingProvision(side, 1, '--new-certificates'), prepare },
+    {
+      ...launch(side),
+      isDone: ({ findings, ...result }) =>
+        hasLaunchedDuringRotation({ ...result, findings: findings.filter(({ id }) => !id.startsWith('mirror.')) }),
+    },
+    { ...restartingProvision(side, 1), confirm },
+    { side: otherSide(side), args: () => ['provision'], lines: 3 },
+    { ...issuePassword(side), clients: 'restart' },
+  ];
+  return { title, state, commands };
 };
 
-/** The loss of west's only broker is the loss of that cluster, which a pair survives in full only if it is the standby. */
+async function loseHost(site: Site, side: Side, host: number): Promise<void> {
+  await site.loseHost(host);
+  if (host === applicationOn(side).host) await installPython(site, host);
+}
+
+/** The first host of the primary is never lost: it has the checkpoint, and in the west also the only broker. */
 const replaceHost: Operation = (state, side, random) => {
-  const host = side === 'west' && side === state.primary ? WEST.workerHost : random.pick<number>(HOSTS[side]);
+  const [, ...others] = HOSTS[side];
+  const host = random.pick<number>(side === state.primary ? others : HOSTS[side]);
   if (host !== WEST.brokerHost) {
     const command: PairCommand = {
       side,
       args: ({ bed }) => ['replace', bed.address(host)],
       lines: 14,
-      prepare: (site) => site.loseHost(host),
+      prepare: (site) => loseHost(site, side, host),
     };
     return { title: `replace host ${host} of ${describeSide(state, side)}`, state, commands: [command] };
   }
   const prepare = async (site: Site): Promise<void> => {
-    for (const lost of HOSTS.west) await site.loseHost(lost);
+    for (const lost of HOSTS.west) await loseHost(site, side, lost);
   };
   return {
     title: 'lose the standby west, and build it again',

@@ -1,20 +1,37 @@
-// The soak of a pair: provisions both clusters, runs steps, moves the clients to each new primary, and checks both logs.
+// The soak of a pair: provisions both clusters, runs steps, moves the clients and the application, and checks the logs and totals.
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { z } from 'zod';
+import { checkTotals, expectNewTotals, installPython, lastBatchOn, writeScript } from '../application/application.js';
 import { checkMirroredLog, checkMovedGroup, describeAnomaly, type NumberedRecord } from '../checker.js';
-import { describeResult, hasSucceeded } from '../cli.js';
+import { describeResult, hasSucceeded, type CommandResult } from '../cli.js';
 import { Clients, expectNewRecords, readLog } from '../clients.js';
 import { Convergence } from '../converge.js';
 import { TOPIC } from '../inventory.js';
 import { SoakRun, type RunOptions } from '../run.js';
 import { bootSoakBed, Site } from '../site.js';
-import { HOSTS, INITIAL_STATE, otherSide, pairInventoryText, PARTITIONS, SIDES, type PairState, type Side } from './inventory.js';
+import {
+  applicationOn,
+  HOSTS,
+  INITIAL_STATE,
+  otherSide,
+  pairInventoryText,
+  PARTITIONS,
+  SIDES,
+  type PairState,
+  type Side,
+} from './inventory.js';
 import { issuePassword, type PairCommand } from './operations.js';
 import { pairStepsOf, type PairScheduleOptions, type PairStep } from './schedule.js';
 
 const RECORD_PAUSE_MS = 250;
 /** How long the mirror gets for the last records. */
 const CATCH_UP = { reads: 6, pauseMs: 20_000 };
+
+const failoverSchema = z.object({ applications: z.array(z.object({ isCarried: z.boolean() })) });
+
+const hasLeftCheckpoint = ({ result }: CommandResult): boolean =>
+  failoverSchema.safeParse(result).data?.applications.some(({ isCarried }) => !isCarried) === true;
 
 type PairOptions = PairScheduleOptions & RunOptions;
 
@@ -25,6 +42,7 @@ export class PairSoak extends SoakRun<PairStep> {
   private readonly sessions: Clients[] = [];
   /** The cluster on which the clients last started. */
   private primary = INITIAL_STATE.primary;
+  private lastBatch = -1;
 
   /** The caller must call `stop`. */
   static async boot(options: PairOptions): Promise<PairSoak> {
@@ -48,12 +66,16 @@ export class PairSoak extends SoakRun<PairStep> {
   async provision(): Promise<void> {
     this.log(`provision east on ${HOSTS.east.length} hosts, and its standby west on ${HOSTS.west.length}`);
     await this.writeInventories(INITIAL_STATE);
+    writeScript(this.site.east, applicationOn('east'));
     await this.site.east.downloadSoftware();
     for (const side of SIDES) {
+      await installPython(this.site[side], applicationOn(side).host);
       await this.convergence[side].repeat(['provision']);
       await this.runCommand(issuePassword(side), null);
     }
     await this.startClients(INITIAL_STATE.primary);
+    await this.clients.expectProgress(PARTITIONS);
+    await this.convergence[this.primary].repeat(['launch']);
     await this.expectHealthy();
   }
 
@@ -64,6 +86,8 @@ export class PairSoak extends SoakRun<PairStep> {
     const [primary, standby] = [this.site[this.primary], this.site[otherSide(this.primary)]];
     const log = await readLog(primary, TOPIC);
     const copy = await readCaughtUpLog(standby, log.length);
+    const wrongTotals = await checkTotals(primary, log);
+    this.log(`totals: ${wrongTotals.length === 0 ? 'equal to' : 'different from'} those of the log`);
     for (const { name, cli, reportDir } of [primary, standby])
       await cli.succeed('diag', '--output', join(reportDir, `diag-${name}.tar.gz`));
     await this.saveAllLogs();
@@ -78,6 +102,7 @@ export class PairSoak extends SoakRun<PairStep> {
       ...checkMirroredLog(sessions, log, copy).map((anomaly) => `${primary.name}: ${describeAnomaly(anomaly)}`),
       ...checkMirroredLog(sessions, copy, log).map((anomaly) => `${standby.name}: ${describeAnomaly(anomaly)}`),
       ...checkMovedGroup(sessions).map(describeAnomaly),
+      ...wrongTotals,
       ...leaks,
     ];
   }
@@ -86,10 +111,6 @@ export class PairSoak extends SoakRun<PairStep> {
     const { state, commands } = step.operation;
     await this.writeInventories(state);
     for (const [index, command] of commands.entries()) await this.runCommand(command, index === step.moment.command ? step : null);
-    if (!this.clients.isConsuming) {
-      if (this.clients.isRunning) await this.clients.handOver();
-      await this.startClients(state.primary);
-    }
     await this.expectHealthy();
   }
 
@@ -126,8 +147,31 @@ export class PairSoak extends SoakRun<PairStep> {
     const args = command.args(site);
     if (command.killAfter !== undefined) return this.runAndKill(site, args, command.killAfter);
     const first = step === null ? null : await this.runWithFault(site, args, step);
-    if (first === null || !hasSucceeded(first)) await this.convergence[command.side].repeat(args);
+    const results: CommandResult[] = [];
+    const isDone = (result: CommandResult): boolean => {
+      results.push(result);
+      return (command.isDone ?? hasSucceeded)(result);
+    };
+    if (first === null || !isDone(first)) await this.convergence[command.side].repeat(args, isDone);
     await command.confirm?.(site);
+    if (command.clients === undefined) return;
+    if (this.clients.isRunning) await this.clients.handOver();
+    if (results.some(hasLeftCheckpoint)) {
+      if (step === null) throw new Error('a failover without a fault has left the checkpoint behind');
+      this.log('  the checkpoint has stayed behind: fail back and over again');
+      for (const side of [otherSide(command.side), command.side]) await this.convergence[side].repeat(args);
+    }
+    await this.startClients(command.side);
+  }
+
+  /** The topic keeps all records, so only the batch ids tell a query that has continued from one that has counted anew. */
+  private async expectApplicationContinues(): Promise<void> {
+    const site = this.site[this.primary];
+    const application = applicationOn(this.primary);
+    await expectNewTotals(site, application, PARTITIONS);
+    const batch = await lastBatchOn(site, application);
+    if (batch <= this.lastBatch) throw new Error(`the application is at batch ${batch} on ${site.name}, after batch ${this.lastBatch}`);
+    this.lastBatch = batch;
   }
 
   private async runAndKill({ cli }: Site, args: readonly string[], lines: number): Promise<void> {
@@ -145,6 +189,7 @@ export class PairSoak extends SoakRun<PairStep> {
     await expectNewRecords(this.site[standby]);
     this.log(`  ${standby} gets new records in every partition`);
     await this.convergence[standby].repeat(['verify', '--only', 'mirror']);
+    await this.expectApplicationContinues();
     for (const side of SIDES) {
       await this.convergence[side].expectNoChanges();
       await this.convergence[side].repeat(['verify', '--fast']);
