@@ -19,6 +19,7 @@ import { parseApplicationState, textOnHost } from '../model/state.js';
 import { stampOn } from '../plan/deployed.js';
 import { FORGOTTEN, setRunFiles, type RunFiles } from './checkpoint-files.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
+import { parseQueryReport } from '../model/queries.js';
 
 export interface ObservedHosts {
   readonly resolved: Pick<ResolvedCluster, 'cluster' | 'mirror'>;
@@ -46,7 +47,11 @@ function checkpointOf(application: Application, observed: ObservedHosts): Applic
   };
   const hasClaim = (host: Host): boolean => stampOn(host, name, cluster, facts)?.isMoved === false;
   const hasRequest = textOnHost(facts.get(next.name), applicationPathsOf(name, cluster, next).changes) !== null;
-  const current = hasRequest || !facts.has(next.name) ? next : ([next, ...cluster.hosts].find(hasClaim) ?? next);
+  const startedAtOn = (host: Host): number =>
+    Number(parseQueryReport(textOnHost(facts.get(host.name), applicationPathsOf(name, cluster, host).queries))?.record['startedAt'] ?? 0);
+  // A lost host returns with its claim, and an old inventory still names it.
+  const [latest = next] = [next, ...cluster.hosts].filter(hasClaim).toSorted((a, b) => startedAtOn(b) - startedAtOn(a));
+  const current = hasRequest || !facts.has(next.name) ? next : latest;
   return {
     name,
     mayHaveQueries: usesSpark(application) && sparkGenerationOf(cluster).hasStructuredStreaming,

@@ -2,7 +2,7 @@
 // Invariant: a query continues at the first restored record that its state has not counted, or the plan says why not.
 import { randomUUID } from 'node:crypto';
 import type { ApplicationRestore, CheckpointRestoreContext } from '../../backup/flows/participants.js';
-import { filesOf } from '../../backup/live/checkpoint-files.js';
+import { filesOf, savedEntriesOf } from '../../backup/live/checkpoint-files.js';
 import { AppError } from '../../errors/app-error.js';
 import { refuseUnknown } from '../../run/scope.js';
 import { formatLocalTime } from '../../util/local-time.js';
@@ -18,7 +18,7 @@ import {
 import { batchIdWarnings, ONLY_STRUCTURED_QUERIES, sinksOf, startOverHint } from '../model/consequences.js';
 import { isInReach, isOnDisk } from '../model/places.js';
 import type { StoredQuery } from '../model/queries.js';
-import { chooseSavedCheckpoint, savedEntriesOf, type Candidate } from './restore/saved.js';
+import { chooseSavedCheckpoint, type Candidate } from './restore/saved.js';
 import {
   mergeTranslations,
   moveIdOf,

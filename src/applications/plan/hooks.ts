@@ -9,11 +9,11 @@ import { applicationsOf, secretVariablesOf, type Application } from '../model/se
 
 const runsOn = ({ name }: Application, { roles }: Host): boolean => roles.includes(applicationComponentOf(name));
 
-/** The stamp and the requests are read on every host, because the application may have run on another one before. */
+/** The files about the checkpoint are read on every host, because the application may have run on another one before. */
 export const applicationStatePathsOf = (cluster: Cluster, host: Host): readonly string[] =>
   applicationsOf(cluster).flatMap((application) => {
     const { stamp, resetRequest, changes, queries, rejected, lastRunVersion } = applicationPathsOf(application.name, cluster, host);
-    return [stamp, resetRequest, changes, ...(runsOn(application, host) ? [queries, rejected, lastRunVersion] : [])];
+    return [stamp, resetRequest, changes, queries, ...(runsOn(application, host) ? [rejected, lastRunVersion] : [])];
   });
 
 export const removedApplicationPathsOf = (component: string, cluster: Cluster, host: Host): readonly string[] => [

@@ -19,7 +19,7 @@ import type { FlowOptions, Outcome } from '../../run/options.js';
 import { withKafkaAdmin } from '../../run/kafka-context.js';
 import type { BackupFeatures } from './participants.js';
 import type { ExternalClusterOptions } from '../../run/external/connect.js';
-import { verifyCheckpoints } from '../live/checkpoint-files.js';
+import { savedEntriesOf, verifyCheckpoints } from '../live/checkpoint-files.js';
 import { summarizeCheckpoints } from './backup/checkpoints.js';
 
 export interface BackupOptions extends FlowOptions, BackupRequest {
@@ -48,7 +48,8 @@ export async function checkBackup(dir: string, flow: FlowOptions): Promise<Outco
   await requireIntactIdentityFile(opened);
   const partitions = await inspectCopies(opened.dir, opened.manifest.copies);
   const { checkedFiles, damaged } = await verifyChecksums(partitions, flow);
-  const checkpoints = await verifyCheckpoints(opened.dir, opened.manifest.checkpoints ?? [], flow.signal);
+  const entries = await savedEntriesOf(opened);
+  const checkpoints = await verifyCheckpoints(opened.dir, entries, flow.signal);
   const errors = [
     ...partitions.flatMap(({ dir: path, files }) =>
       files.isIntact ? [] : [damagedBackupError(files.wrongSize[0]?.path ?? path, describeDamage(files))],
@@ -68,7 +69,7 @@ export async function checkBackup(dir: string, flow: FlowOptions): Promise<Outco
   return outcomeOf(null, {
     ...summary,
     topics,
-    applications: await summarizeCheckpoints(opened.dir, opened.manifest),
+    applications: await summarizeCheckpoints(opened.dir, entries),
     checkedFiles: checkedFiles + checkpoints.checkedFiles,
     notes: [...opened.manifest.copies.flatMap(gapNotes), ...unlistedFileNotes(partitions)],
   });

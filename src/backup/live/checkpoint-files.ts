@@ -17,6 +17,7 @@ import {
   type StreamedFile,
 } from '../model/checkpoints.js';
 import { damagedBackupError, isDamage, listDirectory, orIfDamaged, readVerifiedFile, VerifiedFile } from './files.js';
+import type { Backup } from './directory.js';
 
 const CHUNK_BYTES = 1 << 20;
 const INDEX_FILE = /^checkpoint-(\d+)-([0-9a-f]{64})\.json$/;
@@ -53,6 +54,10 @@ export async function listCheckpoints(dir: string): Promise<readonly CheckpointE
     }
   return entries.toSorted((a, b) => a.at - b.at);
 }
+
+/** Oldest first. A manifest that 0.9.0 has written, or that was rebuilt, lists none. */
+export const savedEntriesOf = async ({ dir, manifest }: Backup): Promise<readonly CheckpointEntry[]> =>
+  manifest.checkpoints ?? (await listCheckpoints(dir)).filter(({ at }) => at <= manifest.at);
 
 function parse<T>(path: string, bytes: Buffer, schema: z.ZodType<T>): T {
   const { data, error } = schema.safeParse(tryParseJson(bytes.toString()));

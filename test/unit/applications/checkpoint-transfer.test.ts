@@ -13,9 +13,10 @@ import { filesOf, listCheckpoints, openCheckpoint } from '../../../src/backup/li
 import { saveCheckpoint } from '../../../src/backup/live/checkpoint-writer.js';
 import type { StreamedFile } from '../../../src/backup/model/checkpoints.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
-import { clusterWith, totalsOf } from '../../support/applications/fixtures.js';
+import { clusterWith, HOSTS, totalsOf } from '../../support/applications/fixtures.js';
 import { SHELLS, TestHost } from '../../support/fakes/test-shells.js';
 import { FUZZ_SEED } from '../../support/fuzz/fuzz-limits.js';
+import { fileOf, freshHost } from '../../support/fixtures/facts.js';
 
 const SST = `state/0/0/left-keyWithIndexToValue/SSTs/000008-${'a'.repeat(70)}.sst`;
 
@@ -111,6 +112,30 @@ describe.each(SHELLS)('%s', { timeout: 120_000 }, (shell) => {
     await save();
     write(`${query}/offsets/1`, 'v3\n');
     await expect(save()).rejects.toThrow('unknown format');
+  });
+
+  it('takes the checkpoint for outdated while another host has the assignment', async () => {
+    const { paths } = totalsOf(resolveClusterFromInventory(clusterWith({}, { home: host.home })));
+    write(paths.stamp, `${site.location}\ns1\n`);
+    expect((await site.read()).isOutdated).toBe(false);
+    write(paths.state, JSON.stringify({ state: 'held', cause: 'unassigned', pid: 1, at: '' }));
+    expect((await site.read()).isOutdated).toBe(true);
+  });
+
+  it('reads the host that has started the application last, whatever the inventory says', () => {
+    const resolved = resolveClusterFromInventory(clusterWith({ host: HOSTS[0] }));
+    const { paths } = totalsOf(resolved);
+    const hosts = HOSTS.slice(0, 2).map((name, i) => {
+      const report = JSON.stringify({ format: 1, record: { startedAt: String(i + 1) } });
+      return [
+        name,
+        freshHost(name, { files: { [paths.stamp]: fileOf('/c\ns\n', 0o600), [paths.queries]: fileOf(report, 0o600) } }),
+      ] as const;
+    });
+    const live = { session: () => host.session(), signal: new AbortController().signal };
+    expect(checkpointsOf({ resolved, facts: new Map(hosts), live })).toMatchObject([
+      { current: { host: HOSTS[1] }, next: { host: HOSTS[0] } },
+    ]);
   });
 
   it('stages nothing of an upload that breaks off', async () => {

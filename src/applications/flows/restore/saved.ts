@@ -1,8 +1,7 @@
 // Chooses the saved checkpoint of an application that fits the records that the cluster will have.
 import type { CheckpointRestoreContext } from '../../../backup/flows/participants.js';
-import { listCheckpoints, lostDataFilesOf, openCheckpoint, type SavedCheckpoint } from '../../../backup/live/checkpoint-files.js';
+import { lostDataFilesOf, openCheckpoint, savedEntriesOf, type SavedCheckpoint } from '../../../backup/live/checkpoint-files.js';
 import { orIfDamaged } from '../../../backup/live/files.js';
-import type { CheckpointEntry } from '../../../backup/model/checkpoints.js';
 import { formatLocalTime } from '../../../util/local-time.js';
 import { checkpointDescriptionSchema, type CheckpointDescription } from '../../model/checkpoint.js';
 import { translateCheckpoint, type Translation } from './translate.js';
@@ -12,10 +11,6 @@ export interface Candidate {
   readonly description: CheckpointDescription;
   readonly translation: Translation;
 }
-
-/** Oldest first. A manifest that 0.9.0 has written, or that was rebuilt, lists none. */
-export const savedEntriesOf = async ({ dir, manifest }: CheckpointRestoreContext['backup']): Promise<readonly CheckpointEntry[]> =>
-  manifest.checkpoints ?? (await listCheckpoints(dir)).filter(({ at }) => at <= manifest.at);
 
 /** A query without a position is worse than one that has counted records which are gone. */
 const misfitOf = ({ translation: { unplaced, ahead } }: Candidate): number => 2 * unplaced.length + Math.min(1, ahead.length);

@@ -19,6 +19,7 @@ import {
   type QueryReport,
 } from '../../model/queries.js';
 import { parseStamp, type Stamp } from '../../model/stamp.js';
+import { parseApplicationState } from '../../model/state.js';
 
 const READ_MS = 60_000;
 const MAX_OUTPUT = 64 << 20;
@@ -122,6 +123,7 @@ export async function readCheckpoint(access: HostAccess, place: CheckpointPlace)
   const moves = changes.filter((change) => change.kind === 'move').filter((move) => install !== null || isPending(move, record));
   const locate = (name: string): string => (install === null ? locationOf(name, roots) : (install.queries[name] ?? ''));
   const known = install === null ? report : parseQueryReport((await readTexts(access, [`${install.from}/${REPORT_FILE}`]))[0] ?? null);
+  const isAssignedElsewhere = !place.isShared && parseApplicationState(state ?? '')?.cause === 'unassigned';
   const isChosen = install !== null || moves.some(({ chosen }) => chosen !== undefined);
   return {
     location: install?.from ?? roots.checkpoint,
@@ -130,7 +132,7 @@ export async function readCheckpoint(access: HostAccess, place: CheckpointPlace)
     moves,
     install,
     hasRun: stamp !== null,
-    isOutdated: !isChosen && isOutdated(stamp, record, place),
+    isOutdated: !isChosen && (isAssignedElsewhere || isOutdated(stamp, record, place)),
     isOfEarlierLauncher: report === null && state !== null,
   };
 }

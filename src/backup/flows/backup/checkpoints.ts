@@ -141,7 +141,7 @@ export interface BackedUpApplication {
 
 export async function summarizeCheckpoints(
   dir: string,
-  { checkpoints = [] }: Manifest,
+  checkpoints: readonly CheckpointEntry[],
   saved?: SavedApplications,
 ): Promise<readonly BackedUpApplication[]> {
   const summaries: BackedUpApplication[] = [];

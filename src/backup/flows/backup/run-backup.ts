@@ -115,7 +115,7 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   if (report.failures.length > 0) throw incompleteBackupError([...report.failures], [...gaps.problems, ...lostRecordLines(summary)]);
   return {
     ...summary,
-    applications: await summarizeCheckpoints(dir, manifest, applications),
+    applications: await summarizeCheckpoints(dir, checkpoints.entries, applications),
     prunedBytes: pruned.bytes + (await checkpoints.prune()),
     missing: [...summary.missing, ...gaps.problems],
     notes: [...report.notes, ...gaps.notes, ...merged.notes, ...checkpoints.notes],

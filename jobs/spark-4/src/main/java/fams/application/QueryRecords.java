@@ -85,7 +85,7 @@ final class QueryRecords {
   /** With failOnDataLoss=false, Spark only logs that it skips the records which were deleted while the query was stopped. */
   long countDeletedUnread(Query query) throws Hold, IOException {
     Map<TopicPartition, Long> next = new HashMap<>(query.offsets());
-    Set<String> existing = group.topicIds(topicsIn(checkpoint.section(prefixOf(query.place)))).keySet();
+    Set<String> existing = group.topicIds(next.keySet().stream().map(TopicPartition::topic).distinct().toList()).keySet();
     next.keySet().removeIf(partition -> !existing.contains(partition.topic()));
     return group.offsets(next.keySet(), OffsetSpec.earliest()).entrySet().stream().mapToLong(first -> Math.max(0, first.getValue() - next.get(first.getKey()))).sum();
   }
