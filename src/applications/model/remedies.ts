@@ -31,7 +31,7 @@ export function checkpointRemedy(name: string, { problem, topic = 'TOPIC' }: Pic
     case 'sink-ahead':
       return remedy`Give the query a new output directory, or its earlier checkpointLocation, and run ${launch}. Or move the output directory away, and run ${restart}.`;
     case 'unclaimed':
-      return remedy`If that is the checkpoint of this query, move it in place of the empty one; if its query is gone, delete it. Then run ${restart}.`;
+      return remedy`If that is the checkpoint of this query, delete the new directory and move that one in its place; if its query is gone, delete that one. Then run ${restart}.`;
     case 'not-reset':
       return remedy`Run ${resetCommandOf(name)} again. If that checkpoint is in another bucket than spark.storage, delete it yourself and run ${restart}.`;
     case 'unknown-format':

@@ -14,7 +14,7 @@ import { textOnHost } from '../model/state.js';
 import { assignedHostsOf, planAssignments, type Assignments } from './assignments.js';
 import { deployedApplicationsOf, type DeployedApplication } from './deployed.js';
 import { versionDigestIn } from './launcher-files.js';
-import { planCheckpointMove, renameWarnings, unfencedCopyNotes } from './moves.js';
+import { localCheckpointWarnings, planCheckpointMove, renameWarnings, unfencedCopyNotes } from './moves.js';
 import { planSecrets, type Environment } from './secrets.js';
 import { planRequests } from './requests.js';
 
@@ -82,7 +82,7 @@ export function planApplications(
       all.length < applicationsOf(cluster).length
         ? [STANDBY_NOTE]
         : [...all.filter(({ host }) => host === undefined).map(unreachableNote), ...plans.flatMap(({ notes }) => notes)],
-    warnings: renameWarnings(all, cluster, facts),
+    warnings: [...renameWarnings(all, cluster, facts), ...all.flatMap((deployed) => localCheckpointWarnings(deployed, cluster))],
     refusals: plans.flatMap(({ secrets, move }) => [...move.refusals, ...secrets.refusals]),
   };
 }

@@ -10,7 +10,7 @@ import type { AssignedHosts } from './assignments.js';
 import { stampOn, type DeployedApplication } from './deployed.js';
 import { applicationNameOf } from '../../model/queries/applications.js';
 import { formatList } from '../../util/text.js';
-import { findApplication } from '../model/settings.js';
+import { findApplication, sharedStorageOf } from '../model/settings.js';
 import { sparkGenerationOf } from '../../streaming/index.js';
 import { AFTER_FAILOVER, formatStamp, type Stamp } from '../model/stamp.js';
 
@@ -119,4 +119,16 @@ export function renameWarnings(deployed: readonly DeployedApplication[], cluster
       `application ${name} is new, and does not get the checkpoint of a removed one (${formatList(left.map((one) => placeOf(one, cluster)))}). ` +
       `If it was renamed, stop it under its old name, and copy that directory to ${placeOf({ host: placed.instance.host, location: checkpoint }, cluster)} first`,
   );
+}
+
+/** The launcher fails such a query, in the previous version too. The update may have changed its path, so this is no refusal. */
+export function localCheckpointWarnings({ application, queries, checkpoint }: DeployedApplication, cluster: Cluster): readonly string[] {
+  const storage = sharedStorageOf(application, cluster);
+  if (storage === undefined) return [];
+  return queries
+    .filter(({ place, isUnused }) => !isUnused && /^(code|file):/.test(place) && !place.startsWith(`${storage.url}/`))
+    .map(
+      ({ location }) =>
+        `application ${application.name} has a checkpoint in ${location}, which the executors do not share, so it will fail with spark.storage. Move that directory into ${checkpoint}, and change its checkpointLocation first`,
+    );
 }

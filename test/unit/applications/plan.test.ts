@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { applicationPathsOf } from '../../../src/applications/model/paths.js';
-import { planCheckpointMove, renameWarnings } from '../../../src/applications/plan/moves.js';
+import { localCheckpointWarnings, planCheckpointMove, renameWarnings } from '../../../src/applications/plan/moves.js';
 import { pendingApplicationNotes } from '../../../src/plan/pending-applications.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
 import { clusterWith, HOSTS, totalsOf } from '../../support/applications/fixtures.js';
@@ -52,4 +52,18 @@ it.each([
   const resolved = resolvedWith(keys);
   const { stages } = decideReset('totals', { resolved, facts: provisioned(resolved) });
   expect(stages.flatMap(({ actions }) => actions).filter(({ kind }) => kind === 'application-reset')).toMatchObject([{ deletesOffsets }]);
+});
+
+it.each([
+  ['code:/ck/', 1],
+  ['file:/data/ck/', 1],
+  ['file:/mnt/shared/ck/', 0],
+  ['work:/ck/', 0],
+  ['/', 0],
+])('with spark.storage, a checkpoint at the place %s gets %i warnings', (place, count) => {
+  const resolved = resolveClusterFromInventory(clusterWith({}, { storage: '/mnt/shared' }));
+  const progress = { location: '', id: 'q', batchId: 0, isStateful: true, positions: [], planned: [] };
+  const report = JSON.stringify({ format: 1, record: { [`query.${place}:id`]: 'q' }, queries: { [place]: progress } });
+  const host = freshHost(HOSTS[0], { files: { [totalsOf(resolved).paths.queries]: fileOf(report, 0o600) } });
+  expect(localCheckpointWarnings(totalsOf(resolved, new Map([[host.host, host]])), resolved.cluster)).toHaveLength(count);
 });

@@ -42,5 +42,7 @@ export async function chooseSavedCheckpoint(
   }
   if (chosen !== null && earlier.length === 0)
     warnings.push('The backup has no checkpoint of it from before that time, so this is its oldest.');
+  if (chosen !== null && warnings.length === 0 && chosen.saved.entry !== earlier.at(-1))
+    warnings.push('Its later checkpoints in the backup do not fit the records that the cluster will have.');
   return { chosen, warnings };
 }

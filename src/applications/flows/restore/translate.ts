@@ -29,12 +29,16 @@ export interface Translation {
 
 const digestOf = (value: unknown): string => sha256(JSON.stringify(value)).slice(0, 12);
 
+/** A topic's id and its last restore tell which records its offsets mean, in any backup directory. The id of a copy does not. */
+const movePrefixOf = ({ topicId, restore }: RestoredLog['copy'], toTopicId: string | null | undefined): string =>
+  digestOf([topicId, restore?.id, toTopicId]);
+
 /** The same in each run of one restore, so that no position is translated twice. */
 export const moveIdOf = ({ copy, partitions }: RestoredLog, topicId: string | undefined): string =>
-  digestOf([copy.directory, topicId]) + digestOf(partitions.map(({ base }, i) => base - (copy.partitions[i]?.pruned ?? 0)));
+  movePrefixOf(copy, topicId) + digestOf([copy.directory, partitions.map(({ base }, i) => base - (copy.partitions[i]?.pruned ?? 0))]);
 
 /** After a restore of the copy into its emptied topic, the checkpoint has the copy's topic id, but no longer its offsets. */
-const inPlaceMovePrefixOf = ({ copy }: RestoredLog): string => digestOf([copy.directory, copy.topicId]);
+const inPlaceMovePrefixOf = ({ copy }: RestoredLog): string => movePrefixOf(copy, copy.topicId);
 
 const wasMovedInPlace = ({ record, moves }: CheckpointDescription, log: RestoredLog): boolean =>
   [...(record['changes'] ?? '').split(','), ...moves.map(({ id }) => id)].some((id) => id.startsWith(inPlaceMovePrefixOf(log)));

@@ -117,7 +117,7 @@ final class Queries implements Workload {
     String shared = launcher.settings.get("sharedDirectory");
     boolean isShared = !"file".equals(query.root.toUri().getScheme()) || !shared.isEmpty() && query.root.toUri().getPath().startsWith(shared + "/");
     if (launcher.settings.runsOnCluster() && !isShared && !query.hasTemporaryCheckpoint())
-      launcher.fail("the checkpoint " + query.root + " is on the local disk of each host. Set checkpointLocation to $FAMS_OPS_CHECKPOINT or a directory below it", "");
+      launcher.fail("the checkpoint " + query.root + " is on the local disk of each host. Set checkpointLocation to $FAMS_OPS_CHECKPOINT or a directory below it, and move its files there", "");
     require(query, () -> {
       records.requireIntact(query, report.lastBatchOf(query.id()));
       query.skipped = records.countDeletedUnread(query);

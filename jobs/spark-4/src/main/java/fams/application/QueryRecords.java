@@ -116,7 +116,7 @@ final class QueryRecords {
       QueryCheckpoint files = entries.containsKey(IS_UNCLAIMED) && !entries.containsKey(IS_UNUSED) ? places.checkpointAt(place) : null;
       if (files == null || files.lastCommitted() < 0) continue;
       if (mayStartOthers) throw new Hold(Hold.Cause.UNAVAILABLE, "waiting for the query of " + files.location);
-      throw new Hold(Hold.Problem.UNCLAIMED, query.files.location, "is empty, while no query uses " + files.location + ", which a restore or a failover has installed");
+      throw new Hold(Hold.Problem.UNCLAIMED, query.files.location, "is new, while no query uses " + files.location + ", which a restore or a failover has installed");
     }
   }
 
