@@ -68,7 +68,15 @@ class ApplicationRun {
     else if (step.do === 'backup') await this.backUp(step, null);
     else if (step.do === 'lose') await this.recover(step);
     else if (step.do === 'damage') await this.damage(step);
+    else if (step.do === 'new-directory') this.discardBackups();
     else this.workload.apply(step);
+  }
+
+  private discardBackups(): void {
+    rmSync(this.commands.directory.path, { recursive: true });
+    this.backups.length = 0;
+    this.lastDownloads = [];
+    this.checkpoints = 0;
   }
 
   private get topic(): MemoryTopic {

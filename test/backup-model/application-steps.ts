@@ -28,7 +28,12 @@ export interface CheckpointDamageStep {
 }
 
 export type ApplicationStep =
-  ClusterStep | SaveStep | LossStep | CheckpointDamageStep | { readonly do: 'launch'; readonly sizes: readonly number[] };
+  | ClusterStep
+  | SaveStep
+  | LossStep
+  | CheckpointDamageStep
+  | { readonly do: 'new-directory' }
+  | { readonly do: 'launch'; readonly sizes: readonly number[] };
 
 export interface ApplicationHistory {
   readonly topic: TopicName;

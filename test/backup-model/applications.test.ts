@@ -45,6 +45,12 @@ it.each<readonly [title: string, isOnS3: boolean, steps: readonly ApplicationSte
     'skipped after a warning',
   ],
   ['a copy is restored into its emptied topic, and then into a new one', false, [BACKUP, lose('records'), lose('topic')], 'held'],
+  [
+    'a topic that was restored in place is saved to a new directory',
+    false,
+    [BACKUP, lose('records'), { do: 'launch', sizes: [] }, { do: 'new-directory' }, BACKUP, lose('cluster')],
+    'lost cluster',
+  ],
   ['a checkpoint on S3 is translated twice before a launch', true, [BACKUP, lose('cluster'), lose('topic')], 'lost topic'],
   [
     'the topic is emptied before new hosts have read the checkpoint on S3',
