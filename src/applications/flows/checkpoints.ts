@@ -9,7 +9,7 @@ import { sparkGenerationOf } from '../../streaming/index.js';
 import { copyCheckpoint } from '../live/checkpoint/download.js';
 import { readCheckpoint, readLastStart, type HostAccess } from '../live/checkpoint/read.js';
 import { stageCheckpoint } from '../live/checkpoint/upload.js';
-import { formatChanges } from '../model/changes.js';
+import { formatChanges, parseChanges } from '../model/changes.js';
 import type { ApplicationCheckpoint, CheckpointSite } from '../model/checkpoint.js';
 import { applicationPathsOf, placeRootsOf } from '../model/paths.js';
 import { isOnDisk } from '../model/places.js';
@@ -45,13 +45,7 @@ function checkpointOf(application: Application, observed: ObservedHosts): Applic
     const state = parseApplicationState(textOnHost(facts.get(host.name), applicationPathsOf(name, cluster, host).state) ?? '');
     return isServiceActive(service) && !(state?.pid === (service?.pid ?? service?.attemptPid) && state?.cause === 'checkpoint');
   };
-  const hasClaim = (host: Host): boolean => stampOn(host, name, cluster, facts)?.isMoved === false;
-  const hasRequest = textOnHost(facts.get(next.name), applicationPathsOf(name, cluster, next).changes) !== null;
-  const startedAtOn = (host: Host): number =>
-    Number(parseQueryReport(textOnHost(facts.get(host.name), applicationPathsOf(name, cluster, host).queries))?.record['startedAt'] ?? 0);
-  // A lost host returns with its claim, and an old inventory still names it.
-  const [latest = next] = [next, ...cluster.hosts].filter(hasClaim).toSorted((a, b) => startedAtOn(b) - startedAtOn(a));
-  const current = hasRequest || !facts.has(next.name) ? next : latest;
+  const current = facts.has(next.name) ? (lastHostOf(name, [next, ...cluster.hosts], observed) ?? next) : next;
   return {
     name,
     mayHaveQueries: usesSpark(application) && sparkGenerationOf(cluster).hasStructuredStreaming,
@@ -66,6 +60,18 @@ function checkpointOf(application: Application, observed: ObservedHosts): Applic
       }
     },
   };
+}
+
+/** The host with the latest start or request. A lost host returns with its files, and an old inventory still names it. */
+function lastHostOf(name: string, hosts: readonly Host[], { resolved: { cluster }, facts }: ObservedHosts): Host | undefined {
+  const claims = hosts.flatMap((host) => {
+    const paths = applicationPathsOf(name, cluster, host);
+    const changes = parseChanges(textOnHost(facts.get(host.name), paths.changes)) ?? [];
+    const startedAt = Number(parseQueryReport(textOnHost(facts.get(host.name), paths.queries))?.record['startedAt'] ?? 0);
+    const hasClaim = changes.length > 0 || stampOn(host, name, cluster, facts)?.isMoved === false;
+    return hasClaim ? [{ host, at: Math.max(startedAt, ...changes.map(({ chosen }) => chosen?.at ?? 0)) }] : [];
+  });
+  return claims.toSorted((a, b) => b.at - a.at)[0]?.host;
 }
 
 async function setFilesOn(host: Host, name: string, files: RunFiles, { resolved, live }: ObservedHosts): Promise<void> {

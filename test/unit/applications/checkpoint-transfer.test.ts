@@ -6,7 +6,7 @@ import { dirname } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { checkpointsOf } from '../../../src/applications/flows/checkpoints.js';
-import { afterMoves, pointRuns, type Move } from '../../../src/applications/model/changes.js';
+import { afterMoves, formatChanges, pointRuns, type Move } from '../../../src/applications/model/changes.js';
 import { installOf, type CheckpointSite } from '../../../src/applications/model/checkpoint.js';
 import { parseOffsetsFile } from '../../../src/applications/model/queries.js';
 import { filesOf, listCheckpoints, openCheckpoint } from '../../../src/backup/live/checkpoint-files.js';
@@ -125,11 +125,18 @@ describe.each(SHELLS)('%s', { timeout: 120_000 }, (shell) => {
   it('reads the host that has started the application last, whatever the inventory says', () => {
     const resolved = resolveClusterFromInventory(clusterWith({ host: HOSTS[0] }));
     const { paths } = totalsOf(resolved);
+    const pending = formatChanges('c', [{ kind: 'install', id: 'i', chosen: { start: 's', at: 1 }, origin: '', from: '/', queries: {} }]);
     const hosts = HOSTS.slice(0, 2).map((name, i) => {
       const report = JSON.stringify({ format: 1, record: { startedAt: String(i + 1) } });
       return [
         name,
-        freshHost(name, { files: { [paths.stamp]: fileOf('/c\ns\n', 0o600), [paths.queries]: fileOf(report, 0o600) } }),
+        freshHost(name, {
+          files: {
+            [paths.stamp]: fileOf('/c\ns\n', 0o600),
+            [paths.queries]: fileOf(report, 0o600),
+            ...(i === 0 && { [paths.changes]: fileOf(pending, 0o600) }),
+          },
+        }),
       ] as const;
     });
     const live = { session: () => host.session(), signal: new AbortController().signal };

@@ -138,12 +138,19 @@ final class CheckpointChanges {
       QueryCheckpoint query = places.checkpointAt(place);
       if (query == null || !change.path("place").asText(place).equals(place)) continue;
       if (!change.path("fromTopicId").asText().equals(record.getProperty(prefix + QueryRecords.TOPIC + topic))) continue;
-      if (!query.hasBegun(id) && !isRecorded(query, record, place)) continue;
+      boolean isThere = query.hasBegun(id) || isRecorded(query, record, place);
       // The request may have followed a move to a host with an older copy.
-      if (change.has("batchId") && change.get("batchId").asLong() != query.lastCommitted()) continue;
-      String queryId = query.rewrite(id, position -> translate(position, topic, change.path("partitions")));
+      if (isThere && change.has("batchId") && change.get("batchId").asLong() != query.lastCommitted()) continue;
+      String queryId = isThere ? query.rewrite(id, position -> translate(position, topic, change.path("partitions"))) : null;
       Launcher.say((queryId == null ? "cannot translate" : "has set") + " the offsets of " + topic + " in " + query.location);
-      if (queryId == null) continue;
+      if (queryId == null) {
+        // Within one topic, only an id that no topic has keeps the query from continuing at its old offsets.
+        if (!change.path("fromTopicId").equals(change.path("toTopicId"))) continue;
+        record.put(prefix + QueryRecords.TOPIC + topic, QueryRecords.UNMOVED);
+        hasMoved = true;
+        continue;
+      }
+      record.putIfAbsent(prefix + QueryRecords.PREVIOUS_ID, record.get(prefix + QueryRecords.ID));
       record.put(prefix + QueryRecords.ID, queryId);
       record.put(prefix + QueryRecords.TOPIC + topic, change.path("toTopicId").asText());
       hasMoved = true;

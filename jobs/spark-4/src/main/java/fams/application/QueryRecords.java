@@ -26,6 +26,10 @@ final class QueryRecords {
   static final String IS_UNUSED = "isUnused";
   /** The key is there from a restore or failover until a query has started with that checkpoint. */
   static final String IS_UNCLAIMED = "isUnclaimed";
+  /** The id of the query before its offsets were changed, until it next starts. */
+  static final String PREVIOUS_ID = "previousId";
+  /** Replaces the id of a topic in which the query has missed a change of its offsets. */
+  static final String UNMOVED = "unmoved";
   private static final String QUERY = "query.";
   /** The key is there until the query has committed a batch. */
   private static final String IS_NEW = "isNew";
@@ -63,6 +67,7 @@ final class QueryRecords {
    * @throws Hold if the query would start without its state, from an older copy, or with the offsets of another topic
    */
   void requireIntact(Query query, long lastBatchId) throws Hold, IOException {
+    follow(query.place, query.id(), query.files.location);
     Map<String, String> recorded = checkpoint.section(prefixOf(query.place));
     boolean isRecorded = query.id().equals(recorded.get(ID));
     if (recorded.containsKey(ID) && !recorded.containsKey(IS_NEW) && (!isRecorded || query.batchId < 0))
@@ -82,6 +87,22 @@ final class QueryRecords {
       throw new Hold(Hold.Problem.OUTDATED, query.files.location, "is an older copy: it ends with batch " + query.batchId + ", but batch " + last + " was committed");
   }
 
+  /** A checkpoint that the operator has moved or copied to another place keeps its record, and so its guards. */
+  void follow(String place, String id, String location) throws Hold, IOException {
+    Map<String, String> own = checkpoint.section(prefixOf(place));
+    if (id.equals(own.get(ID)) || own.containsKey(ID) && !own.containsKey(IS_NEW) && !own.containsKey(IS_UNUSED)) return;
+    for (String other : placesIn(checkpoint.section("").keySet())) {
+      Map<String, String> entries = checkpoint.section(prefixOf(other));
+      if (id.equals(entries.get(PREVIOUS_ID)))
+        throw new Hold(Hold.Problem.MISSING, location, "was copied before the offsets of its original were changed, so it must be copied again");
+      if (!id.equals(entries.get(ID)) || other.equals(place)) continue;
+      entries.remove(IS_UNUSED);
+      checkpoint.replaceSection(prefixOf(place), entries);
+      entries.put(IS_UNUSED, "true");
+      checkpoint.replaceSection(prefixOf(other), entries);
+    }
+  }
+
   /** With failOnDataLoss=false, Spark only logs that it skips the records which were deleted while the query was stopped. */
   long countDeletedUnread(Query query) throws Hold, IOException {
     Map<TopicPartition, Long> next = new HashMap<>(query.offsets());
@@ -96,8 +117,7 @@ final class QueryRecords {
     if (!query.id().equals(entries.get(ID))) entries.clear();
     entries.putAll(Map.of(ID, query.id(), "name", query.name(), "sink", query.sinkKind(), CheckpointChanges.VERSION, version));
     entries.put("readsCommitted", Boolean.toString(query.readsCommitted));
-    entries.remove(IS_UNUSED);
-    entries.remove(IS_UNCLAIMED);
+    entries.keySet().removeAll(List.of(IS_UNUSED, IS_UNCLAIMED, PREVIOUS_ID));
     if (query.readsOtherCluster) entries.keySet().removeIf(key -> key.startsWith(TOPIC));
     entries.remove("output");
     Path output = query.output();
@@ -153,7 +173,8 @@ final class QueryRecords {
     for (String topic : topicsIn(recorded))
       if (current.containsKey(topic) && !current.get(topic).equals(recorded.get(TOPIC + topic)))
         throw new Hold(Hold.Problem.OTHER_TOPIC, topic, query.files.location,
-            "has the offsets of an earlier topic named " + topic + ", which was deleted and created again, or was in another cluster");
+            UNMOVED.equals(recorded.get(TOPIC + topic)) ? "has missed the change of its offsets in " + topic + " that a restore or a reset has requested"
+            : "has the offsets of an earlier topic named " + topic + ", which was deleted and created again, or was in another cluster");
   }
 
   /** @param queries with those that have ended, whose last batch counts too */

@@ -178,6 +178,22 @@ public class CheckpointChangesTest {
   }
 
   @Test
+  public void aCheckpointThatWasMovedAwayFromAChangeStaysGuardedAtItsNewPlace() throws Exception {
+    files.move("work/q", "own/q");
+    apply(MOVE.replace("'Y'", "'X'"));
+    checkpoint.open("new", true);
+    new QueryRecords(checkpoint, null).follow("/q/", "q1", "");
+    assertEquals(QueryRecords.UNMOVED, checkpoint.read().get("query./q/:topic.t"));
+  }
+
+  @Test
+  public void aCopyFromBeforeAChangeIsRefusedAtANewPlace() throws Exception {
+    apply(MOVE);
+    checkpoint.open("new", true);
+    assertThrows(Hold.class, () -> new QueryRecords(checkpoint, null).follow("/q/", "q1", ""));
+  }
+
+  @Test
   public void refusesAnUnknownFormat() throws Exception {
     files.write("work/q/offsets/2", "v3\n{}\n{\"t\":{\"0\":20}}");
     assertEquals(Hold.Problem.UNKNOWN_FORMAT, assertThrows(Hold.class, () -> apply(MOVE)).problem);
