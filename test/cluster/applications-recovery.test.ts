@@ -1,4 +1,5 @@
 // A stateful application through restores, a lost host and resets. Its old input has expired; kcat and pyarrow judge its output.
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { EXPIRE_ORDERS, expectInLake, installPyarrow, LAKE_SCRIPT, Orders, readLake } from '../support/applications/orders.js';
@@ -74,6 +75,8 @@ describeCluster(
       await fams.succeed('backup', backup);
       const first = orders.count;
       await expectExactOutput();
+      await fams.succeed('stop', 'totals');
+      await fams.succeed('groups', 'reset', 'totals', '--to', '+0', '--yes');
       await bed.kill(2);
       expect((await fams.exitWith(3, 'backup', backup)).result.missing.join()).toContain('the checkpoint of application totals');
       lake = { host: 1, first };
@@ -81,6 +84,20 @@ describeCluster(
       await fams.succeed('restore', backup, '--applications', 'totals', '--yes');
       await launch();
       await expectExactOutput();
+    });
+
+    it('a backup with the old inventory does not take the checkpoint of the returned host', async () => {
+      await bed.boot(2);
+      await fams.writeInventory();
+      await fams.succeed('backup', backup);
+      await declare();
+      const dir = join(backup, 'applications/totals');
+      const newest =
+        readdirSync(dir)
+          .filter((name) => name.endsWith('.json'))
+          .toSorted()
+          .at(-1) ?? '';
+      expect(JSON.parse(readFileSync(join(dir, newest), 'utf8'))).toMatchObject({ description: { record: { host: bed.address(1) } } });
     });
 
     it('is translated if only its input topic is restored', async () => {
@@ -168,6 +185,20 @@ describeCluster(
       expect((await fams.fail(1, 'NOT_READY', 'launch')).what).toContain('no query uses /tmp/lake');
       await faults.run(1, ['sh', '-c', 'rm -r "$0" && mv /tmp/lake "$0"', `${WORK}/moved`]);
       await declare({ env: { LAKE_CHECKPOINT: 'moved' } });
+      await launch();
+      await expectExactOutput();
+      expect(await readLake(bed, 1, `${WORK}/lake`)).toHaveLength(orders.count);
+    });
+
+    it('a checkpoint that is moved while a change of its offsets waits is held, until it gets a position', async () => {
+      await fams.succeed('stop', 'totals');
+      await fams.succeed('backup', `${backup}-2`);
+      await faults.adminTool(1, 'kafka-delete-records.sh', '--offset-json-file', '/tmp/expire.json');
+      await fams.succeed('restore', `${backup}-2`, '--topics', 'orders', '--yes');
+      await faults.run(1, ['mv', `${WORK}/moved`, `${WORK}/moved-again`]);
+      await declare({ env: { LAKE_CHECKPOINT: 'moved-again' } });
+      expect((await fams.fail(1, 'NOT_READY', 'launch')).what).toContain('has missed the change of its offsets in orders');
+      await fams.succeed('groups', 'reset', 'totals', '--to', 'latest', '--yes');
       await launch();
       await expectExactOutput();
       expect(await readLake(bed, 1, `${WORK}/lake`)).toHaveLength(orders.count);
