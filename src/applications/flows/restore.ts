@@ -90,7 +90,7 @@ async function planNamed(application: ApplicationCheckpoint, context: Checkpoint
         todo: [
           ...warnings,
           remote === undefined
-            ? '"fams-ops backup DIR --check" lists the saved applications.'
+            ? '"fams-ops backup DIR --check" lists the saved applications. Restore a renamed one under its old name.'
             : `Its state is only in ${remote.location}, and the backup has no files of it.`,
           startOverHint(name),
         ],
@@ -107,7 +107,10 @@ async function planNamed(application: ApplicationCheckpoint, context: Checkpoint
       ? error.withTodo(`If ${next.host} is lost, give the application another host in the inventory.`)
       : error;
   });
-  const replaces = stored?.install === null && stored.queries.length > 0 ? [`This replaces its checkpoint on ${next.host}.`] : [];
+  const replaces =
+    stored?.install === null && stored.queries.length > 0
+      ? [`This replaces its checkpoint on ${next.host}, and any offsets that were set for its next start.`]
+      : [];
   const isSaved = ({ place }: StoredQuery): boolean => chosen.description.queries.some((query) => query.place === place);
   const others = stored?.install === null && !stored.isOutdated ? stored.queries.filter((query) => !isSaved(query)) : [];
   const kept = others.map(({ location }) => `The saved checkpoint has no query in ${location}, so that one keeps its current state.`);

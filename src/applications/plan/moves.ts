@@ -129,6 +129,6 @@ export function localCheckpointWarnings({ application, queries, checkpoint }: De
     .filter(({ place, isUnused }) => !isUnused && /^(code|file):/.test(place) && !place.startsWith(`${storage.url}/`))
     .map(
       ({ location }) =>
-        `application ${application.name} has a checkpoint in ${location}, which the executors do not share, so it will fail with spark.storage. Move that directory into ${checkpoint}, and change its checkpointLocation first`,
+        `application ${application.name} last ran with a checkpoint in ${location}, which the executors do not share. With spark.storage it fails, unless you have moved that directory into ${checkpoint} and changed its checkpointLocation`,
     );
 }

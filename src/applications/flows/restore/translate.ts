@@ -74,7 +74,7 @@ export async function translateCheckpoint(
       parts.push({
         unplaced: [topic],
         warnings: [
-          `Its offsets in ${topic} are those of another topic of that name than the cluster will have, so it will be held. ${setPositionHint(name, topic)}`,
+          `Its offsets in ${topic} are those of another topic of that name than the cluster will have, so it will be held until the topic that it has read is restored. Or ${setPositionHint(name, topic)}`,
         ],
       });
     if (staying.length > 0 && log !== null && context.topics.includes(topic))
