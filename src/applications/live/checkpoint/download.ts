@@ -1,7 +1,6 @@
 // Streams the files of a checkpoint from its host, as they were after one committed batch of each query.
 import { PassThrough } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import { Header } from 'tar';
 import type { FileToSave } from '../../../backup/model/checkpoints.js';
 import type { CheckpointCopy, CheckpointDescription, CheckpointSite } from '../../model/checkpoint.js';
 import { copyDirOf, isOnDisk } from '../../model/places.js';
@@ -78,6 +77,7 @@ async function* copyQuery(access: HostAccess, query: StoredQuery, isKnown: IsKno
 
 /** Skips the entries with long names, because the files come in the requested order. @returns the file's size */
 async function readHeader(access: HostAccess, stream: ScriptStream, name: string): Promise<number> {
+  const { Header } = await import('tar');
   for (;;) {
     const { type, path = '', size = 0, cksumValid } = new Header(await buffer(stream.bytes(TAR_BLOCK)));
     if (cksumValid && type === 'File' && name.startsWith(path)) return size;

@@ -1,5 +1,4 @@
 // Uploads a copy of a checkpoint to the host, from where the launcher installs it.
-import { Header } from 'tar';
 import type { StreamedFile } from '../../../backup/model/checkpoints.js';
 import { formatPropertyLines } from '../../../service-files/formats/properties.js';
 import { sha256 } from '../../../util/sha256.js';
@@ -51,6 +50,7 @@ async function* archiveOf(
   files: AsyncIterable<StreamedFile>,
   texts: Readonly<Record<string, string>>,
 ): AsyncGenerator<Buffer> {
+  const { Header } = await import('tar');
   async function* entry(path: string, size: number, content: AsyncIterable<Buffer> | readonly Buffer[]): AsyncGenerator<Buffer> {
     const block = Buffer.alloc(TAR_BLOCK);
     const needsPax = new Header({ path, size, type: 'File', mode: 0o640, uid: 0, gid: 0, mtime: new Date(0) }).encode(block);
