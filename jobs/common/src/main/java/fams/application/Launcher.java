@@ -1,5 +1,8 @@
 package fams.application;
 
+import static fams.application.Threads.daemon;
+import static fams.application.Threads.quietly;
+
 import fams.streaming.Signals;
 import fams.streaming.SubmitDiagnostics;
 import fams.streaming.Timestamps;
@@ -7,7 +10,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.nio.file.StandardOpenOption;
@@ -22,19 +24,14 @@ import java.util.concurrent.TimeUnit;
  * <p>The only argument is the file with the cluster's settings. An exit with 0 means that the application has finished, or has completed a run.
  */
 public final class Launcher {
-  private static final long POLL_MS = 2000;
   private static final long FILES_MS = 10_000;
   private static final long REPORT_MS = 1000;
   private static final long STARTING_REPORT_MS = 200;
-  /** The host that had the checkpoint notices its loss within a poll, unless its storage is slow. */
-  private static final long TAKEOVER_MS = 5 * POLL_MS;
-  /** A master that has restarted can count cores as granted that no executor has. Only a new registration corrects that. */
-  private static final long STARVED_MS = 60_000;
   /** At a shutdown of the host, the program may get its SIGTERM before the launcher does. */
   private static final long SIGNAL_MS = 1000;
   private static final long SHUTDOWN_HOOKS_MS = 20_000;
   /** service.sh takes an earlier exit for a JVM that could not start. */
-  private static final long MIN_UPTIME_MS = 4000;
+  static final long MIN_UPTIME_MS = 4000;
   private static final long MAX_LOG_BYTES = 10 << 20;
   private static final int EXIT_FAILED = 1;
   private static final int EXIT_KILLED = 137;
@@ -46,14 +43,13 @@ public final class Launcher {
   final Checkpoint checkpoint;
   final Generation generation;
   final Versions versions;
+  final Clearance clearance;
   private final Status status;
   private final Workload workload;
   private final Variables variables;
   /** Null without `every`. */
   private final Schedule schedule;
-  private final Semaphore wakeUp = new Semaphore(0);
-  volatile Hold hold;
-  private volatile boolean isStopping;
+  volatile boolean isStopping;
   private volatile boolean isReady;
   private volatile boolean isWaiting;
   private volatile String changedFile;
@@ -73,6 +69,7 @@ public final class Launcher {
     checkpoint = new Checkpoint(generation.storageAt(settings.get("checkpoint")), settings.get("checkpoint"), settings.get("address"), settings.runFile("checkpoint"));
     workload = settings.usesSpark() ? generation.sparkWorkload(this) : new ChildProgram(settings, log, generation.assignment(), versions);
     variables = new Variables(settings, System.getenv());
+    clearance = new Clearance(this, workload, variables);
     schedule = settings.everyMs() == 0 ? null : new Schedule(settings, System.currentTimeMillis());
   }
 
@@ -92,11 +89,11 @@ public final class Launcher {
     daemon("fams-ops-files", () -> {
       for (; changedFile == null; Thread.sleep(FILES_MS)) findChangedFile();
     });
-    awaitClearance();
+    clearance.await();
     if (schedule != null) awaitNextRun();
     say("starting the application");
     startedNs = System.nanoTime();
-    daemon("fams-ops-watch", this::watch);
+    daemon("fams-ops-watch", clearance::watch);
     try {
       if (workload instanceof ChildProgram) runChild((ChildProgram) workload);
       generation.onRemovedByMaster(reason -> {
@@ -136,95 +133,14 @@ public final class Launcher {
       isWaiting = true;
       writeState();
       while (!schedule.isDue(System.currentTimeMillis())) Thread.sleep(STARTING_REPORT_MS);
-      awaitClearance();
+      clearance.await();
     }
     schedule.beginRun(versions.current(), System.currentTimeMillis());
     isWaiting = false;
   }
 
-  private void awaitClearance() throws InterruptedException {
-    for (;;) {
-      try {
-        Assignment assignment = generation.assignment();
-        assignment.require();
-        String root = settings.get("sharedDirectory");
-        if (!root.isEmpty() && !Files.isDirectory(Paths.get(root))) throw new IOException(root + " does not exist: is it mounted?");
-        checkpoint.resetIfRequested(settings.runFile("reset"), () -> workload.erase(checkpoint));
-        workload.prepare();
-        boolean hadOtherHost = checkpoint.open(assignment.clusterId(), settings.usesSpark() && assignment.hasCommittedOffsets());
-        String lostState = variables.keepLiteralCheckpoint(checkpoint, generation::storageAt);
-        setHold(null);
-        if (lostState != null) {
-          Thread.sleep(MIN_UPTIME_MS);
-          fail(lostState, "");
-        }
-        if (hadOtherHost && settings.runsOnCluster()) Thread.sleep(TAKEOVER_MS);
-        return;
-      } catch (Hold reason) {
-        setHold(reason);
-      } catch (IOException | RuntimeException e) {
-        setHold(storageProblem(e));
-      }
-      Thread.sleep(POLL_MS);
-    }
-  }
-
-  private Hold storageProblem(Exception cause) {
-    return new Hold(Hold.Cause.UNAVAILABLE, "cannot use the checkpoint " + checkpoint.location() + ": " + Status.rootCauseOf(cause));
-  }
-
-  void setHold(Hold reason) {
-    if (reason != null && (hold == null || hold.cause != reason.cause)) say(reason.getMessage());
-    hold = reason;
-  }
-
-  /** Has the offsets of a batch committed without waiting for the next poll. */
-  void requestSynchronization() {
-    wakeUp.release();
-  }
-
-  private void watch() throws InterruptedException {
-    Assignment assignment = generation.assignment();
-    long confirmedMs = workingMs();
-    long fedMs = workingMs();
-    while (hold == null || hold.cause != Hold.Cause.CHECKPOINT) {
-      wakeUp.tryAcquire(POLL_MS, TimeUnit.MILLISECONDS);
-      wakeUp.drainPermits();
-      if (!settings.runsOnCluster() || isStopping || !JobWatch.isStarved()) fedMs = workingMs();
-      else if (workingMs() - fedMs > STARVED_MS) abandon("the Spark master has not replaced the lost executors");
-      Hold problem = null;
-      // Each check also runs if the other gets no answer: a host may be cut off from Kafka alone, or from the storage alone.
-      if (workingMs() - confirmedMs >= POLL_MS) {
-        problem = attempt(assignment::require);
-        if (problem == null) confirmedMs = workingMs();
-        else if (workingMs() - confirmedMs > assignment.leaseMs()) abandon(problem.getMessage());
-        Hold ofStorage = attempt(checkpoint::requireOwnership);
-        if (problem == null) problem = ofStorage;
-      }
-      if (problem == null) problem = attempt(workload::synchronize);
-      if (hold == null || hold.cause == Hold.Cause.UNAVAILABLE) setHold(problem);
-    }
-  }
-
-  interface Step {
-    void run() throws Hold, IOException;
-  }
-
-  /** @return the reason if Kafka or the storage is unavailable. Any other reason ends the process */
-  private Hold attempt(Step step) {
-    try {
-      step.run();
-      return null;
-    } catch (Hold reason) {
-      if (reason.cause != Hold.Cause.UNAVAILABLE) abandon(reason.getMessage());
-      return reason;
-    } catch (IOException | RuntimeException e) {
-      return storageProblem(e);
-    }
-  }
-
   /** Ends the process at once, without its shutdown hooks: another copy may be working. The next start waits and says why. */
-  private void abandon(String reason) {
+  void abandon(String reason) {
     say("stopping the application: " + reason);
     status.recordFailure(reason, "");
     quietly(versions::cancelTrial);
@@ -251,7 +167,7 @@ public final class Launcher {
   }
 
   private void writeState() {
-    Hold reason = hold;
+    Hold reason = clearance.hold;
     boolean isHeld = reason != null && (startedNs == 0 || reason.cause != Hold.Cause.UNAVAILABLE);
     status.write(isHeld ? "held" : isStopping ? "stopping" : isWaiting ? "waiting" : isReady ? "running" : "starting", reason, state -> {
       if (startedNs != 0 && settings.usesSpark()) state.put("appId", JobWatch.appId()).put("webUrl", generation.webUrl());
@@ -297,7 +213,7 @@ public final class Launcher {
     findChangedFile();
     writeState();
     // A failure during an outage of Kafka or the storage says nothing about a new version.
-    if (hold != null) quietly(versions::cancelTrial);
+    if (clearance.hold != null) quietly(versions::cancelTrial);
     else if (workload.phase() == Workload.Phase.PROVEN) quietly(versions::markProven);
     else if (workload.hasFailedAfterProgress()) quietly(versions::cancelTrial);
     try {
@@ -305,30 +221,6 @@ public final class Launcher {
     } catch (InterruptedException e) {
       // This thread is never interrupted.
     }
-  }
-
-  private static void quietly(Step step) {
-    try {
-      step.run();
-    } catch (Hold | IOException | RuntimeException e) {
-      // The step is repeated later, or is not essential.
-    }
-  }
-
-  private interface Loop {
-    void run() throws InterruptedException;
-  }
-
-  private static void daemon(String name, Loop loop) {
-    Thread thread = new Thread(() -> {
-      try {
-        loop.run();
-      } catch (InterruptedException e) {
-        // These threads are never interrupted.
-      }
-    }, name);
-    thread.setDaemon(true);
-    thread.start();
   }
 
   static void say(String message) {

@@ -130,7 +130,7 @@ final class Queries implements Workload {
   }
 
   /** Waits while Kafka is unavailable, and holds the application if its checkpoint fails the check. */
-  private void require(Query query, Launcher.Step check) {
+  private void require(Query query, Threads.Step check) {
     for (;;) {
       try {
         check.run();
@@ -145,7 +145,7 @@ final class Queries implements Workload {
           continue;
         }
         isDraining = true;
-        launcher.setHold(reason);
+        launcher.clearance.setHold(reason);
         park(query);
       }
     }
@@ -153,7 +153,7 @@ final class Queries implements Workload {
 
   void onProgress(StreamingQueryProgress progress) {
     for (Query query : queries.values()) if (query.execution.runId().equals(progress.runId())) query.onProgress(progress);
-    launcher.requestSynchronization();
+    launcher.clearance.requestSynchronization();
   }
 
   /** An application that waits for another query would go on without this one. */
@@ -207,7 +207,7 @@ final class Queries implements Workload {
   @Override
   public void describe(Json state) {
     state.raw("queries", active().stream().map(query -> query.describe().toString()).collect(Collectors.joining(",", "[", "]")));
-    Hold hold = launcher.hold;
+    Hold hold = launcher.clearance.hold;
     if (hold != null && hold.problem != null) state.put("problem", hold.problem.label()).put("topic", hold.topic);
     unused.stream().findFirst().ifPresent(location -> state.put("unusedCheckpoint", location));
   }

@@ -1,0 +1,112 @@
+package fams.application;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Paths;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/** Decides whether this host may run the application: it needs the assignment and the checkpoint, before the start and for as long as it runs. */
+final class Clearance {
+  private static final long POLL_MS = 2000;
+  /** The host that had the checkpoint notices its loss within a poll, unless its storage is slow. */
+  private static final long TAKEOVER_MS = 5 * POLL_MS;
+  /** A master that has restarted can count cores as granted that no executor has. Only a new registration corrects that. */
+  private static final long STARVED_MS = 60_000;
+
+  private final Launcher launcher;
+  private final LaunchSettings settings;
+  private final Generation generation;
+  private final Checkpoint checkpoint;
+  private final Workload workload;
+  private final Variables variables;
+  private final Semaphore wakeUp = new Semaphore(0);
+  /** Null while the application may run. */
+  volatile Hold hold;
+
+  Clearance(Launcher launcher, Workload workload, Variables variables) {
+    this.launcher = launcher;
+    this.settings = launcher.settings;
+    this.generation = launcher.generation;
+    this.checkpoint = launcher.checkpoint;
+    this.workload = workload;
+    this.variables = variables;
+  }
+
+  void await() throws InterruptedException {
+    for (;;) {
+      try {
+        Assignment assignment = generation.assignment();
+        assignment.require();
+        String root = settings.get("sharedDirectory");
+        if (!root.isEmpty() && !Files.isDirectory(Paths.get(root))) throw new IOException(root + " does not exist: is it mounted?");
+        checkpoint.resetIfRequested(settings.runFile("reset"), () -> workload.erase(checkpoint));
+        workload.prepare();
+        boolean hadOtherHost = checkpoint.open(assignment.clusterId(), settings.usesSpark() && assignment.hasCommittedOffsets());
+        String lostState = variables.keepLiteralCheckpoint(checkpoint, generation::storageAt);
+        setHold(null);
+        if (lostState != null) {
+          Thread.sleep(Launcher.MIN_UPTIME_MS);
+          launcher.fail(lostState, "");
+        }
+        if (hadOtherHost && settings.runsOnCluster()) Thread.sleep(TAKEOVER_MS);
+        return;
+      } catch (Hold reason) {
+        setHold(reason);
+      } catch (IOException | RuntimeException e) {
+        setHold(storageProblem(e));
+      }
+      Thread.sleep(POLL_MS);
+    }
+  }
+
+  private Hold storageProblem(Exception cause) {
+    return new Hold(Hold.Cause.UNAVAILABLE, "cannot use the checkpoint " + checkpoint.location() + ": " + Status.rootCauseOf(cause));
+  }
+
+  void setHold(Hold reason) {
+    if (reason != null && (hold == null || hold.cause != reason.cause)) Launcher.say(reason.getMessage());
+    hold = reason;
+  }
+
+  /** Has the offsets of a batch committed without waiting for the next poll. */
+  void requestSynchronization() {
+    wakeUp.release();
+  }
+
+  void watch() throws InterruptedException {
+    Assignment assignment = generation.assignment();
+    long confirmedMs = Launcher.workingMs();
+    long fedMs = Launcher.workingMs();
+    while (hold == null || hold.cause != Hold.Cause.CHECKPOINT) {
+      wakeUp.tryAcquire(POLL_MS, TimeUnit.MILLISECONDS);
+      wakeUp.drainPermits();
+      if (!settings.runsOnCluster() || launcher.isStopping || !JobWatch.isStarved()) fedMs = Launcher.workingMs();
+      else if (Launcher.workingMs() - fedMs > STARVED_MS) launcher.abandon("the Spark master has not replaced the lost executors");
+      Hold problem = null;
+      // Each check also runs if the other gets no answer: a host may be cut off from Kafka alone, or from the storage alone.
+      if (Launcher.workingMs() - confirmedMs >= POLL_MS) {
+        problem = attempt(assignment::require);
+        if (problem == null) confirmedMs = Launcher.workingMs();
+        else if (Launcher.workingMs() - confirmedMs > assignment.leaseMs()) launcher.abandon(problem.getMessage());
+        Hold ofStorage = attempt(checkpoint::requireOwnership);
+        if (problem == null) problem = ofStorage;
+      }
+      if (problem == null) problem = attempt(workload::synchronize);
+      if (hold == null || hold.cause == Hold.Cause.UNAVAILABLE) setHold(problem);
+    }
+  }
+
+  /** @return the reason if Kafka or the storage is unavailable. Any other reason ends the process */
+  private Hold attempt(Threads.Step step) {
+    try {
+      step.run();
+      return null;
+    } catch (Hold reason) {
+      if (reason.cause != Hold.Cause.UNAVAILABLE) launcher.abandon(reason.getMessage());
+      return reason;
+    } catch (IOException | RuntimeException e) {
+      return storageProblem(e);
+    }
+  }
+}
