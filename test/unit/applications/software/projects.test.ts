@@ -21,8 +21,11 @@ it('a directory is packed without the checkpoints and tables of a local run, whi
     'data/delta/part-0.parquet',
     'data/sink/_spark_metadata/0',
     'data/iceberg/metadata/v1.metadata.json',
+    'data/parquet/_SUCCESS',
+    'data/parquet/day=1/part-0.parquet',
   ];
-  const code = ['data/input.csv', 'job.py', 'lib/metadata/a.json', 'lib/offsets/a.py'];
+  const model = ['model/data/_SUCCESS', 'model/metadata/_SUCCESS'];
+  const code = ['data/input.csv', 'job.py', 'lib/metadata/a.json', 'lib/offsets/a.py', ...model];
   const project = new Project(Object.fromEntries([...state, ...code].map((name) => [name, ''])));
   expect(filesIn(await obtain(project, '.', { module: 'job' })).toSorted()).toEqual(code);
   const named = await obtain(project, '.', { module: 'job', files: [{ path: project.path('data') }] });
