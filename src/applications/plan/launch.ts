@@ -15,7 +15,7 @@ import { assignedHostsOf, planAssignments, type Assignments } from './assignment
 import { isInstalled } from '../../plan/prepare.js';
 import { deployedApplicationsOf, type DeployedApplication } from './deployed.js';
 import { fallbackKindsOf, versionDigestIn } from './launcher-files.js';
-import { localCheckpointWarnings, planCheckpointMove, renameWarnings, unfencedCopyNotes } from './moves.js';
+import { localCheckpointWarnings, planCheckpointMove, renameWarnings, unfencedCopyNotes, writtenFileWarnings } from './moves.js';
 import { planSecrets, type Environment, type SecretsPlan } from './secrets.js';
 import { planRequests } from './requests.js';
 import { sparkReleaseWarnings } from './spark-release.js';
@@ -77,7 +77,12 @@ export function planApplications(
       deployedApplicationsOf(whole, facts).length < applicationsOf(cluster).length
         ? [STANDBY_NOTE]
         : [...all.filter(({ host }) => host === undefined).map(unreachableNote), ...plans.flatMap(({ notes }) => notes)],
-    warnings: [...renameWarnings(all, cluster, facts), ...all.flatMap(changedFileWarnings), ...plans.flatMap(({ warnings }) => warnings)],
+    warnings: [
+      ...renameWarnings(all, cluster, facts),
+      ...writtenFileWarnings(all, cluster, facts),
+      ...all.flatMap(changedFileWarnings),
+      ...plans.flatMap(({ warnings }) => warnings),
+    ],
     refusals: plans.flatMap(({ secrets, move }) => [...move.refusals, ...secrets.refusals]),
   };
 }

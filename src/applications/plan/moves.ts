@@ -1,11 +1,13 @@
-// Keeps an application from losing its checkpoint when the inventory gives it another host or storage.
+// Keeps an application from losing its checkpoint or its files when the inventory gives it another host or storage.
 import { refusal, type AppError } from '../../errors/app-error.js';
 import type { Cluster, Host } from '../../model/cluster.js';
 import type { FactsByHost } from '../../model/facts.js';
 import { actionHead, type Action } from '../../model/plan/action.js';
 import { isServiceActive } from '../../service-files/actions.js';
 import { baseDirOf } from '../../service-files/paths.js';
+import { applicationPathsOf } from '../model/paths.js';
 import { resetCommandOf } from '../model/remedies.js';
+import { parseApplicationState, textOnHost } from '../model/state.js';
 import type { AssignedHosts } from './assignments.js';
 import { stampOn, type DeployedApplication } from './deployed.js';
 import { applicationNameOf } from '../../model/queries/applications.js';
@@ -118,6 +120,37 @@ export function renameWarnings(deployed: readonly DeployedApplication[], cluster
     ({ application: { name }, checkpoint, placed }) =>
       `application ${name} is new, and does not get the checkpoint of a removed one (${formatList(left.map((one) => placeOf(one, cluster)))}). ` +
       `If it was renamed, stop it under its old name, and copy that directory to ${placeOf({ host: placed.instance.host, location: checkpoint }, cluster)} first`,
+  );
+}
+
+/** What a program has written, such as a database or a table, follows neither a move nor a rename. */
+export function writtenFileWarnings(deployed: readonly DeployedApplication[], cluster: Cluster, facts: FactsByHost): readonly string[] {
+  const installed = cluster.hosts.flatMap((host) => (facts.get(host.name)?.applications ?? []).map((component) => ({ host, component })));
+  return deployed.flatMap((target) => {
+    const { instance } = target.placed;
+    const copies = installed.filter(({ component }) => component === instance.component);
+    const removed = installed.filter(({ component }) => findApplication(cluster, component) === undefined);
+    const sources = copies.length === 0 ? removed : copies.filter(({ host }) => host.name !== instance.host.name);
+    return sources.flatMap(({ host, component }) => leftFileWarnings(applicationNameOf(component), host, target, cluster, facts));
+  });
+}
+
+function leftFileWarnings(name: string, host: Host, target: DeployedApplication, cluster: Cluster, facts: FactsByHost): readonly string[] {
+  const paths = applicationPathsOf(name, cluster, host);
+  const written = parseApplicationState(textOnHost(facts.get(host.name), paths.state) ?? '')?.written;
+  const newHost = target.placed.instance.host.name;
+  const newName = target.application.name;
+  const stop =
+    name === newName
+      ? 'If it needs them, first stop it'
+      : `If it was renamed to ${newName} and needs them, first stop it with the previous inventory`;
+  return [
+    { names: written?.work, from: paths.work, to: target.paths.work },
+    { names: written?.code, from: `${paths.run}.current/code`, to: `${target.paths.run}.kept/current/code` },
+  ].flatMap(({ names, from, to }) =>
+    names === undefined
+      ? []
+      : `application ${name} has written ${names} on ${host.name}, and these files do not follow it. ${stop}, and copy them from ${from} to ${to} on ${newHost}`,
   );
 }
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { applicationPathsOf } from '../../../src/applications/model/paths.js';
-import { localCheckpointWarnings, planCheckpointMove, renameWarnings } from '../../../src/applications/plan/moves.js';
+import { localCheckpointWarnings, planCheckpointMove, renameWarnings, writtenFileWarnings } from '../../../src/applications/plan/moves.js';
 import { pendingApplicationNotes } from '../../../src/plan/pending-applications.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
 import { clusterWith, HOSTS, totalsOf } from '../../support/applications/fixtures.js';
@@ -29,6 +29,22 @@ it.each([true, false])('a new application beside a removed one is a possible ren
   const facts = new Map([[host.host, host]]);
   const expected = hasCheckpoint ? [expect.stringMatching(/totals is new.*\/mnt\/sums/)] : [];
   expect(renameWarnings([totalsOf(resolved, facts)], resolved.cluster, facts)).toEqual(expected);
+});
+
+it.each([
+  ['totals', HOSTS[1], { work: 'a.db' }, /has written a\.db on 10\.0\.0\.2.*applications\/totals on 10\.0\.0\.1/],
+  ['totals', HOSTS[1], { code: 'data/t' }, /data\/t.*app-totals\.current\/code.*app-totals\.kept\/current\/code on 10\.0\.0\.1/],
+  ['sums', HOSTS[0], { work: 'a.db' }, /sums has written a\.db.*If it was renamed to totals/],
+  ['totals', HOSTS[1], {}, undefined],
+  ['totals', HOSTS[0], { work: 'a.db' }, undefined],
+])('totals on 10.0.0.1 asks before it leaves behind what %s on %s has written: %j', (name, last, written, expected) => {
+  const resolved = resolvedWith({ host: HOSTS[0] });
+  const { state } = applicationPathsOf(name, resolved.cluster, totalsOf(resolved).placed.instance.host);
+  const files = { [state]: fileOf(JSON.stringify({ state: 'running', pid: 1, at: '', written }), 0o600) };
+  const facts = new Map(HOSTS.map((host) => [host, freshHost(host, host === last ? { applications: [`app-${name}`], files } : {})]));
+  expect(writtenFileWarnings([totalsOf(resolved, facts)], resolved.cluster, facts)).toEqual(
+    expected === undefined ? [] : [expect.stringMatching(expected)],
+  );
 });
 
 it.each([

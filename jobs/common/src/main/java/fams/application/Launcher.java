@@ -53,6 +53,7 @@ public final class Launcher {
   private volatile boolean isReady;
   private volatile boolean isWaiting;
   private volatile String changedFile;
+  private volatile String writtenFiles;
 
   private Launcher(LaunchSettings settings) throws Exception {
     this.settings = settings;
@@ -87,7 +88,7 @@ public final class Launcher {
     Runtime.getRuntime().addShutdownHook(new Thread(this::beforeExit, "fams-ops-exit"));
     daemon("fams-ops-report", this::report);
     daemon("fams-ops-files", () -> {
-      for (; changedFile == null; Thread.sleep(FILES_MS)) findChangedFile();
+      for (; ; Thread.sleep(FILES_MS)) findChangedFile();
     });
     clearance.await();
     if (schedule != null) awaitNextRun();
@@ -164,6 +165,7 @@ public final class Launcher {
 
   private void findChangedFile() {
     quietly(() -> changedFile = InstalledFiles.findChanged(settings.version().resolve("shipped/code"), settings.code()));
+    quietly(() -> writtenFiles = WrittenFiles.describe(settings.version()));
   }
 
   private void writeState() {
@@ -172,7 +174,7 @@ public final class Launcher {
     status.write(isHeld ? "held" : isStopping ? "stopping" : isWaiting ? "waiting" : isReady ? "running" : "starting", reason, state -> {
       if (startedNs != 0 && settings.usesSpark()) state.put("appId", JobWatch.appId()).put("webUrl", generation.webUrl());
       if (schedule != null) state.raw("schedule", schedule.describe().toString());
-      workload.describe(state.put("changedFile", changedFile));
+      workload.describe(state.put("changedFile", changedFile).raw("written", writtenFiles));
     });
   }
 
