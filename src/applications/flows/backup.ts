@@ -7,8 +7,10 @@ import { formatList } from '../../util/text.js';
 import { afterMoves } from '../model/changes.js';
 import type { ApplicationCheckpoint, CheckpointCopy, CheckpointDescription } from '../model/checkpoint.js';
 import { EARLIER_LAUNCHER, ONLY_STRUCTURED_QUERIES } from '../model/consequences.js';
+import { applicationPathsOf } from '../model/paths.js';
 import { isOnDisk } from '../model/places.js';
 import { offsetsIn } from '../model/queries.js';
+import { parseApplicationState, textOnHost } from '../model/state.js';
 import { checkpointsOf, isStandby, type ObservedHosts } from './checkpoints.js';
 import { clusterOfInstalled, installedApplicationsOf } from '../plan/installed.js';
 import { applicationOfPrincipal, certificateNameOf } from '../model/principals.js';
@@ -37,7 +39,29 @@ export function checkpointSourcesOf(observed: ObservedHosts): readonly Checkpoin
         : unreadable(name, `This inventory lacks it, and its settings on ${host} cannot be read`),
     );
   }
-  return isStandby(observed) ? [...sources.keys()].map(onStandby) : [...sources.values()];
+  return isStandby(observed)
+    ? [...sources.keys()].map(onStandby)
+    : [...sources.values()].map((source) => withWrittenFiles(source, observed));
+}
+
+/** A restored checkpoint continues in an empty table if the table was lost with the host. */
+function withWrittenFiles(source: CheckpointSource, { resolved: { cluster }, facts }: ObservedHosts): CheckpointSource {
+  const { application } = source;
+  const notes = cluster.hosts.flatMap((host) => {
+    const text = textOnHost(facts.get(host.name), applicationPathsOf(application, cluster, host).state);
+    const written = parseApplicationState(text ?? '')?.written;
+    const names = [written?.work, written?.code].flatMap((one) => one ?? []).join(', ');
+    return names === ''
+      ? []
+      : `Apart from Spark's checkpoints, the files that application ${application} has written on ${host.name} are not saved: ${names}.`;
+  });
+  return {
+    application,
+    plan: async (selection) => {
+      const planned = await source.plan(selection);
+      return { ...planned, notes: [...planned.notes, ...notes] };
+    },
+  };
 }
 
 /** The ACLs tell of an application on a host that the inventory lacks, and its consumer group whether it has a structured query. */
