@@ -14,7 +14,7 @@ import { requireDemoCanRun } from './demo/preflight.js';
 import { destroy } from './destroy.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
 import type { DeployResult } from './provision/result.js';
-import { launch } from '../streaming/flows/launch.js';
+import { launch } from '../registry/hot-list.js';
 import { provision } from './provision.js';
 import { validateHostPath, quoteForMessage } from '../inventory/schema/fields.js';
 import { launchParticipantOf } from '../registry/flows.js';

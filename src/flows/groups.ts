@@ -1,5 +1,5 @@
 // groups: lists consumer groups and their lag. Read-only.
-import { activeCalculators, totalCalculatorLag } from '../streaming/index.js';
+import { activeCalculators, totalCalculatorLag } from '../registry/streaming.js';
 import type { CheckStatus } from '../model/check.js';
 import type { HostName } from '../model/cluster.js';
 import { CONSOLE_GROUP_PATTERN } from '../model/queries/consumer-lag.js';

@@ -2,8 +2,8 @@
 import { loadInventory } from '../inventory/load.js';
 import { HOT_LIST_JOB, PRODUCER_JOB } from '../model/queries/jobs.js';
 import { webUisOf, type WebUi } from '../run/web-uis.js';
-import { ageByHostClockMs, jobStateOf } from '../streaming/index.js';
-import { readSparkStatus, type SparkStatus } from '../streaming/live.js';
+import { ageByHostClockMs, jobStateOf } from '../registry/streaming.js';
+import { readSparkStatus, type SparkStatus } from '../registry/live.js';
 import type { HostName } from '../model/cluster.js';
 import type { ServiceFacts } from '../model/facts.js';
 import type { StreamingJobState } from '../model/streaming.js';

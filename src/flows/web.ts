@@ -4,16 +4,17 @@ import type { Cluster } from '../model/cluster.js';
 import { readHistory } from './history.js';
 import {
   connectToAnyHost,
+  HotListHistory,
   HotListReader,
+  type HotListTrend,
   hotListPollIntervalMs,
   requireCalculatorHost,
   hotListStaleAfterMs,
-} from '../streaming/flows/hot/reader.js';
+} from '../registry/hot-list.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
 import { SshConnectionPool } from '../run/connection-pool.js';
 import { loadClusterForChecks } from './verify.js';
 import { ConsumerGroupPoller } from './web/groups.js';
-import { HotListHistory, type HotListTrend } from '../streaming/flows/hot/trend.js';
 import { HealthPoller } from './web/health-poller.js';
 import { TopicPoller } from './web/topics.js';
 import { EMPTY_DASHBOARD_SECTION, type DashboardOverview, type DashboardSectionState, type DashboardSections } from './web/overview.js';

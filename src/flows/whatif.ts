@@ -2,7 +2,7 @@
 import { placedInstancesOf } from '../model/queries/instances.js';
 import { HOT_LIST_JOB } from '../model/queries/jobs.js';
 import { countVoters } from '../model/queries/quorum.js';
-import { jobStateOf } from '../streaming/index.js';
+import { jobStateOf } from '../registry/streaming.js';
 import { availableMemberHosts, quorumMembers } from '../kafka/live.js';
 import { AppError } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';

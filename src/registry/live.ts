@@ -33,3 +33,6 @@ export function runtimeOf(component: ComponentName): ComponentRuntime {
   if (runtime === undefined) throw new Error(`no runtime is registered for ${component}`);
   return runtime;
 }
+
+/** For `status`, and for the risks of stopping Spark. */
+export { formatSparkApp, readSparkApps, readSparkStatus, type RunningSparkApp, type SparkStatus } from '../streaming/live.js';

@@ -1,6 +1,6 @@
 import type { FactsByHost, HostFacts } from '../model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
-import { jobStateOf } from '../streaming/index.js';
+import { jobStateOf } from '../registry/streaming.js';
 import { componentSpecOf } from '../registry/specs.js';
 
 export interface WebUi {

@@ -1,6 +1,6 @@
 // Output of `status`: the role in a pair, a table of services that fits 80 columns, then Spark, the jobs and the web UIs.
 import { pluralize } from '../util/text.js';
-import type { SparkStatus } from '../streaming/live.js';
+import type { SparkStatus } from '../registry/live.js';
 import type { StreamingJobStatus, ServiceStatus, StatusResult } from '../flows/status.js';
 import { formatTable, displayWidth } from './terminal/table.js';
 import { toSingleLine } from './terminal/sanitize.js';
@@ -10,7 +10,7 @@ import { webUiLines } from './web-uis.js';
 import { featureStatusLines, featureStatusTables } from '../registry/views.js';
 import { durationText } from './duration.js';
 import { sum } from '../util/collections.js';
-import { formatFilterReasons } from '../streaming/index.js';
+import { formatFilterReasons } from '../registry/streaming.js';
 
 /** @param columns terminal width; 0 disables wrapping */
 export function formatClusterStatus(result: StatusResult, columns = terminalWidthOf('stdout')): string {

@@ -5,7 +5,7 @@ import type { ClusterHistory } from '../../model/history.js';
 import type { HealthVerdict } from '../../model/check.js';
 import type { TopicsOverview } from './topics.js';
 import type { GroupSummary } from '../groups/summary.js';
-import type { HotListTrend } from '../../streaming/flows/hot/trend.js';
+import type { HotListTrend } from '../../registry/hot-list.js';
 import type { FeatureStatus, FeatureHealth } from '../../registry/flows.js';
 
 /** Frozen. A section that does not apply to this cluster keeps its initial value. */

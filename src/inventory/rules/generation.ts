@@ -1,7 +1,7 @@
 // Rules for roles, sections, ports and authentication settings that only some Kafka releases support.
 import { isManagedByUser } from '../../model/queries/acls.js';
 import { kafkaGenerationOf, kafkaReleaseOf } from '../../kafka/index.js';
-import { sparkGenerationOf } from '../../streaming/index.js';
+import { sparkGenerationOf } from '../../registry/streaming.js';
 import { componentSpecs as allSpecs } from '../../registry/specs.js';
 import { formatList } from '../../util/text.js';
 import { locateInventorySections } from '../text/accessors.js';

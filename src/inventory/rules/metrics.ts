@@ -2,7 +2,7 @@
 import { metricsPortOf, type MetricsPort } from '../../model/queries/metrics.js';
 import type { Host } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
-import { sparkAppPortRange } from '../../streaming/index.js';
+import { sparkAppPortRange } from '../../registry/streaming.js';
 import { hostEntryLabel, type InventoryRuleContext } from './context.js';
 
 interface ServicePlacement {

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import type { ConfigKeyTable, InventorySectionDefaults } from '../../model/component.js';
 import { newestKafkaReleases, validateChroot, ZK_CHROOT_SCHEMA } from '../../kafka/index.js';
-import { supportedSparkVersions } from '../../streaming/index.js';
+import { supportedSparkVersions } from '../../registry/streaming.js';
 import { componentSpecsFor } from '../../registry/specs.js';
 import { parseBytes } from '../../util/units.js';
 import { INVENTORY_DEFAULTS } from '../build/defaults.js';

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import { nearestName } from '../../errors/nearest.js';
-import { sparkMinorOf } from '../../streaming/index.js';
+import { sparkMinorOf } from '../../registry/streaming.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { validateEnvVarName, validateHeap, quoteForMessage, type FieldValidationError, type FieldValidator } from '../schema/fields.js';
 import { validKeysAt, type JsonSchema } from '../schema/json-schema.js';

@@ -1,6 +1,6 @@
 // Risks to running Spark applications. A plan lists each application that it may kill, and requires --allow programs.
-import { formatSparkApp, readSparkApps, type RunningSparkApp } from '../../streaming/live.js';
-import { jobStateOf } from '../../streaming/index.js';
+import { formatSparkApp, readSparkApps, type RunningSparkApp } from '../../registry/live.js';
+import { jobStateOf } from '../../registry/streaming.js';
 import { applicationComponentOf, isApplication, type ApplicationComponent } from '../../model/queries/applications.js';
 import { isServiceActive } from '../../service-files/actions.js';
 import type { LiveCluster } from '../../model/live.js';

@@ -1,7 +1,7 @@
 import { check, crit, facts, ok, warn } from '../../model/checks/check.js';
 import { hostOsLimitsSource } from './sources.js';
 import { kafkaReleaseOf } from '../../kafka/index.js';
-import { sparkGenerationOf } from '../../streaming/index.js';
+import { sparkGenerationOf } from '../../registry/streaming.js';
 import type { Finding } from '../../model/check.js';
 import type { Cluster } from '../../model/cluster.js';
 import type { HostFacts } from '../../model/facts.js';

@@ -3,7 +3,7 @@ import type { DashboardInfo } from '../../flows/web.js';
 import { findingKey } from '../../model/checks/check.js';
 import type { GroupSummary } from '../../flows/groups/summary.js';
 import type { TopicsOverview } from '../../flows/web/topics.js';
-import type { HotListTrend } from '../../streaming/flows/hot/trend.js';
+import type { HotListTrend } from '../../registry/hot-list.js';
 import type { HealthOverview, DashboardOverview, DashboardSectionState } from '../../flows/web/overview.js';
 import type { CheckStatus, Remedy } from '../../model/check.js';
 import type { ClusterHistory } from '../../model/history.js';

@@ -1,0 +1,10 @@
+// The flows of the hot list that the dashboard and the demo use. flows.ts cannot list them, because they import it through `provision`.
+export {
+  connectToAnyHost,
+  HotListReader,
+  hotListPollIntervalMs,
+  hotListStaleAfterMs,
+  requireCalculatorHost,
+} from '../streaming/flows/hot/reader.js';
+export { HotListHistory, type HotListTrend } from '../streaming/flows/hot/trend.js';
+export { launch } from '../streaming/flows/launch.js';

@@ -1,0 +1,12 @@
+// What the core knows about Spark and the streaming job, without I/O.
+export {
+  activeCalculators,
+  ageByHostClockMs,
+  formatFilterReasons,
+  jobStateOf,
+  sparkAppPortRange,
+  sparkGenerationOf,
+  sparkMinorOf,
+  supportedSparkVersions,
+  totalCalculatorLag,
+} from '../streaming/index.js';
