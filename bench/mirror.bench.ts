@@ -4,7 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, it } from 'vitest';
-import { RECORDS_CONNECTOR } from '../src/mirror/model/names.js';
+import { RECORDS_CONNECTOR } from '../src/features/mirror/model/names.js';
 import { bedAvailable, Bed } from '../test/support/bed/bed.js';
 import { installLibrdkafka, Site } from '../test/support/connect/mirror-pair.js';
 import { waitUntil } from '../test/support/runner/wait-until.js';

@@ -38,7 +38,7 @@ const entries = ['main', 'cli/help', 'cli/command-not-found', 'kafka/live/conver
 const groups = [
   { name: 'base', test: /src\/(?:errors\/app-error|util\/(?:collections|signals))\.ts$/, priority: 4 },
   { name: 'cli', test: /src\/cli\/(?:base-command|help|command-not-found)\.ts$/, priority: 3 },
-  { name: 'monitor', test: /src\/(?:monitor\/model\/settings|util\/(?:atomic-write|clock|sha256|units))\.ts$/, priority: 2 },
+  { name: 'monitor', test: /src\/(?:features\/monitor\/model\/settings|util\/(?:atomic-write|clock|sha256|units))\.ts$/, priority: 2 },
   { name: 'conversion', test: /src\/kafka\/live\/message-batches\.ts$/, priority: 2 },
   { name: 'render', test: /src\/flows\/render\.ts$/, priority: 1 },
   { name: 'core', test: /src\/(?:flows\/provision|views\/quiet-findings)\.ts$/ },

@@ -11,7 +11,7 @@ import { cacheDirectory, withTempDirectory } from '../dist/bundle/cache.js';
 import { resolveArtifacts } from '../dist/bundle/maven/resolve-artifacts.js';
 import { runPipDownload } from '../dist/bundle/pip/pip.js';
 
-const RELEASES = 'src/streaming/spark/4/releases.json';
+const RELEASES = 'src/features/streaming/spark/4/releases.json';
 const MODULES = ['core', 'sql', 'streaming', 'streaming-kafka-0-10', 'sql-kafka-0-10'];
 
 const root = fileURLToPath(new URL('..', import.meta.url));

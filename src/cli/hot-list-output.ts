@@ -1,7 +1,7 @@
 // Streams the hot list: redrawn in place on a terminal, otherwise printed once per batch.
-import type { HotListResult } from '../streaming/flows/hot/reader.js';
+import type { HotListResult } from '../features/streaming/flows/hot/reader.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
-import { formatHotList } from '../streaming/views/hot.js';
+import { formatHotList } from '../features/streaming/views/hot.js';
 import type { TerminalScreen } from '../views/terminal/screen.js';
 import { printNote, printResult } from '../views/terminal/terminal.js';
 import { interruptState } from './signals.js';
@@ -19,7 +19,7 @@ const EXIT_HINT = 'Press Ctrl-C to exit. The streaming job keeps running.';
 
 export async function streamHotList(flow: FlowOptions, { once, terminal, quiet, line }: HotListOutput): Promise<Outcome<HotListResult>> {
   if (!once) interruptState.markReadOnly();
-  const { hot } = await import('../streaming/flows/hot.js');
+  const { hot } = await import('../features/streaming/flows/hot.js');
   let previous: HotListResult | null = null;
   let latest: HotListResult | null = null;
   let failure: string | null = null;

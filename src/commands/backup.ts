@@ -1,10 +1,10 @@
 import { Args, Flags } from '@oclif/core';
 import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { allowLostFilesFlag, excludedTopicsFlag, externalClusterFlags, topicPatternsFlag } from '../cli/flags.js';
-import type { BackupOptions } from '../backup/flows/backup.js';
-import type { BackupResult } from '../backup/flows/backup/summary.js';
+import type { BackupOptions } from '../features/backup/flows/backup.js';
+import type { BackupResult } from '../features/backup/flows/backup/summary.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
-import { backupProblemLines, formatBackupResult } from '../backup/views/backup.js';
+import { backupProblemLines, formatBackupResult } from '../features/backup/views/backup.js';
 
 export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
   static override summary = 'Back up topics, group offsets and ACLs while the cluster runs';
@@ -37,7 +37,7 @@ export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
   };
 
   protected override async act({ flags, args }: CommandInput<typeof Backup>, flow: FlowOptions): Promise<Outcome<BackupResult>> {
-    const { backup, checkBackup, parseBackupDuration } = await import('../backup/flows/backup.js');
+    const { backup, checkBackup, parseBackupDuration } = await import('../features/backup/flows/backup.js');
     if (flags.check) return checkBackup(args.dir, flow);
     const { 'bootstrap-server': bootstrapServer, 'command-config': commandConfig = null, zookeeper = null } = flags;
     const options: BackupOptions = {

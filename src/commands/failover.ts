@@ -1,9 +1,9 @@
 import * as Flags from '@oclif/core/flags';
 import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { toRiskNames } from '../cli/flags.js';
-import type { FailoverResult } from '../mirror/flows/failover.js';
+import type { FailoverResult } from '../features/mirror/flows/failover.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
-import { failoverLines } from '../mirror/views/failover.js';
+import { failoverLines } from '../features/mirror/views/failover.js';
 
 export default class Failover extends BaseCommand<typeof Failover, FailoverResult> {
   static override summary = 'Make this standby cluster the primary';
@@ -29,7 +29,7 @@ export default class Failover extends BaseCommand<typeof Failover, FailoverResul
   };
 
   protected override async act({ flags }: CommandInput<typeof Failover>, flow: FlowOptions): Promise<Outcome<FailoverResult>> {
-    const { failover } = await import('../mirror/flows/failover.js');
+    const { failover } = await import('../features/mirror/flows/failover.js');
     const { failoverFeatureOf } = await import('../registry/flows.js');
     return failover({
       ...flow,

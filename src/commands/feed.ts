@@ -4,10 +4,10 @@ import type { Readable } from 'node:stream';
 import * as Args from '@oclif/core/args';
 import * as Flags from '@oclif/core/flags';
 import { AppError, errorReasonOf } from '../errors/app-error.js';
-import type { FeedResult } from '../streaming/flows/feed.js';
+import type { FeedResult } from '../features/streaming/flows/feed.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import type { ScriptOutputChunk } from '../model/session.js';
-import { formatFeedResult } from '../streaming/views/feed.js';
+import { formatFeedResult } from '../features/streaming/views/feed.js';
 import { forwardProcessOutput } from '../views/terminal/terminal.js';
 import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 
@@ -35,7 +35,7 @@ export default class Feed extends BaseCommand<typeof Feed, FeedResult> {
 
   protected override async act({ flags, args }: CommandInput<typeof Feed>, flow: FlowOptions): Promise<Outcome<FeedResult>> {
     const source = await openSource(args.file);
-    const { feed } = await import('../streaming/flows/feed.js');
+    const { feed } = await import('../features/streaming/flows/feed.js');
     const onDiagnostics = ({ bytes }: ScriptOutputChunk): Promise<void> =>
       flags.quiet ? Promise.resolve() : forwardProcessOutput('stderr', bytes);
     return feed({ ...flow, source, isPlan: flags.plan, perSecond: flags.rate ?? null, on: flags.on ?? null, onDiagnostics });

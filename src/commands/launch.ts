@@ -57,7 +57,7 @@ export default class Launch extends BaseCommand<typeof Launch, DeployResult | Se
     flow: FlowOptions,
   ): Promise<Outcome<DeployResult | ServiceControlResult>> {
     this.view = { showAll: flags.all, inventory: nonDefaultInventoryPath(flags.inventory) };
-    const { launch, stopStreaming } = await import('../streaming/flows/launch.js');
+    const { launch, stopStreaming } = await import('../features/streaming/flows/launch.js');
     const options = { ...flow, allow: toRiskNames(flags.allow) };
     if (flags.stop) return stopStreaming({ ...options, components: argv });
     if (flags['new-secret'] && argv.length > 0) this.error('--new-secret restarts all of Spark, so it takes no names.', { exit: 2 });

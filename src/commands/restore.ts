@@ -1,9 +1,9 @@
 import { Args, Flags } from '@oclif/core';
 import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
 import { allowLostFilesFlag, commaSeparated, excludedTopicsFlag, topicPatternsFlag } from '../cli/flags.js';
-import type { RestoreOptions, RestoreResult } from '../backup/flows/restore.js';
+import type { RestoreOptions, RestoreResult } from '../features/backup/flows/restore.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
-import { restorePlanLines, restoreResultLines } from '../backup/views/restore.js';
+import { restorePlanLines, restoreResultLines } from '../features/backup/views/restore.js';
 
 export default class Restore extends BaseCommand<typeof Restore, RestoreResult> {
   static override summary = 'Restore topics, group offsets and checkpoints from a backup';
@@ -37,7 +37,7 @@ export default class Restore extends BaseCommand<typeof Restore, RestoreResult> 
   };
 
   protected override async act({ flags, args }: CommandInput<typeof Restore>, flow: FlowOptions): Promise<Outcome<RestoreResult>> {
-    const { restore, parseUntil } = await import('../backup/flows/restore.js');
+    const { restore, parseUntil } = await import('../features/backup/flows/restore.js');
     const options: RestoreOptions = {
       ...flow,
       dir: args.dir,

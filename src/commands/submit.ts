@@ -2,7 +2,7 @@ import * as Args from '@oclif/core/args';
 import * as Flags from '@oclif/core/flags';
 import { AppError } from '../errors/app-error.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
-import type { SubmitResult } from '../applications/flows/submit.js';
+import type { SubmitResult } from '../features/applications/flows/submit.js';
 import type { ScriptOutputChunk } from '../model/session.js';
 import { forwardProcessOutput, printNote } from '../views/terminal/terminal.js';
 import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
@@ -71,7 +71,7 @@ export default class Submit extends BaseCommand<typeof Submit, SubmitResult> {
   protected override async act({ flags, argv, json }: CommandInput<typeof Submit>, flow: FlowOptions): Promise<Outcome<SubmitResult>> {
     const [file, ...rest] = argv;
     if (file === undefined) throw new AppError('USAGE', 'No jar or script given.', { todo: ['Run "fams-ops submit --help" for usage.'] });
-    const { submit } = await import('../applications/flows/submit.js');
+    const { submit } = await import('../features/applications/flows/submit.js');
     return submit({
       ...flow,
       file,

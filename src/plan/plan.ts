@@ -130,7 +130,7 @@ function planServices(
     ];
     return withRetriesStopped(actions, placed, hostFacts);
   });
-  // src/applications plans when the applications start and stop.
+  // src/features/applications plans when the applications start and stop.
   const components = resolved.components.filter((component) => !isApplication(component));
   const running = resolved.placed.filter((placement) => requiredStep(placement, facts) === 'nothing');
   const stages: readonly Stage[] = [

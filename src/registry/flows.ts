@@ -4,28 +4,28 @@ import {
   summarizeApplications,
   type ApplicationHealth,
   type ApplicationSummary,
-} from '../applications/checks/summary.js';
-import { applicationsParticipant } from '../applications/flows/launch.js';
-import { withLocalJobRisks } from '../applications/flows/submit/destroy.js';
-import type { BackupFeatures } from '../backup/flows/participants.js';
-import { connectHealthOf, type ConnectHealth } from '../connect/checks/overview.js';
-import { connectBackupOf } from '../connect/flows/backup.js';
-import { abandonedByConnectors } from '../connect/flows/destroy.js';
-import { connectFlagsOf, connectParticipant, requireConnectFlags } from '../connect/flows/provision.js';
-import { connectRestoreOf } from '../connect/flows/restore.js';
-import { mirrorParticipant, mirrorFlagsOf } from '../mirror/flows/provision.js';
-import { checkStandbyBeforeRestore } from '../mirror/flows/restore.js';
-import { readMirrorSummary, type MirrorSummary } from '../mirror/flows/summary.js';
-import { supplyMirrorStatus } from '../mirror/flows/verify.js';
+} from '../features/applications/checks/summary.js';
+import { applicationsParticipant } from '../features/applications/flows/launch.js';
+import { withLocalJobRisks } from '../features/applications/flows/submit/destroy.js';
+import type { BackupFeatures } from '../features/backup/flows/participants.js';
+import { connectHealthOf, type ConnectHealth } from '../features/connect/checks/overview.js';
+import { connectBackupOf } from '../features/connect/flows/backup.js';
+import { abandonedByConnectors } from '../features/connect/flows/destroy.js';
+import { connectFlagsOf, connectParticipant, requireConnectFlags } from '../features/connect/flows/provision.js';
+import { connectRestoreOf } from '../features/connect/flows/restore.js';
+import { mirrorParticipant, mirrorFlagsOf } from '../features/mirror/flows/provision.js';
+import { checkStandbyBeforeRestore } from '../features/mirror/flows/restore.js';
+import { readMirrorSummary, type MirrorSummary } from '../features/mirror/flows/summary.js';
+import { supplyMirrorStatus } from '../features/mirror/flows/verify.js';
 import type { ProvisionParticipant, ProvisionRequest } from '../run/participants.js';
 import { INTERNAL_FEATURE_TOPICS, isCreatedByFeature } from './plan.js';
-import { checkpointSourcesOf, findUnsavedCheckpoints } from '../applications/flows/backup.js';
-import { checkpointsOf, isStandby } from '../applications/flows/checkpoints.js';
-import { failoverParticipantOf } from '../applications/flows/failover.js';
-import { findApplicationOfGroup } from '../applications/flows/group-owner.js';
-import { planCheckpointRestores } from '../applications/flows/restore.js';
-import type { FailoverParticipantOf } from '../mirror/flows/failover/participant.js';
-import { planHeldStarts } from '../applications/plan/launch.js';
+import { checkpointSourcesOf, findUnsavedCheckpoints } from '../features/applications/flows/backup.js';
+import { checkpointsOf, isStandby } from '../features/applications/flows/checkpoints.js';
+import { failoverParticipantOf } from '../features/applications/flows/failover.js';
+import { findApplicationOfGroup } from '../features/applications/flows/group-owner.js';
+import { planCheckpointRestores } from '../features/applications/flows/restore.js';
+import type { FailoverParticipantOf } from '../features/mirror/flows/failover/participant.js';
+import { planHeldStarts } from '../features/applications/plan/launch.js';
 
 /** Each sees the stages of those before it. */
 export const provisionParticipantsOf = (request: ProvisionRequest): readonly ProvisionParticipant[] => [
@@ -94,5 +94,5 @@ export const BACKUP_FEATURES: BackupFeatures = {
 };
 
 /** What the health checks take from the hosts if the inventory is an old one. */
-export { otherCodeOf, withDeployedAccess } from '../applications/flows/old-copy.js';
-export { withInstalledApplications } from '../applications/plan/installed.js';
+export { otherCodeOf, withDeployedAccess } from '../features/applications/flows/old-copy.js';
+export { withInstalledApplications } from '../features/applications/plan/installed.js';

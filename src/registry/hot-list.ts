@@ -5,6 +5,6 @@ export {
   hotListPollIntervalMs,
   hotListStaleAfterMs,
   requireCalculatorHost,
-} from '../streaming/flows/hot/reader.js';
-export { HotListHistory, type HotListTrend } from '../streaming/flows/hot/trend.js';
-export { launch } from '../streaming/flows/launch.js';
+} from '../features/streaming/flows/hot/reader.js';
+export { HotListHistory, type HotListTrend } from '../features/streaming/flows/hot/trend.js';
+export { launch } from '../features/streaming/flows/launch.js';

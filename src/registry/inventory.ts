@@ -1,17 +1,17 @@
 // Registry of the inventory keys of the features. See "Add a feature" in docs/development/extending.md.
-import { connectSettingsOf } from '../connect/inventory/build.js';
-import { checkConnect } from '../connect/inventory/rules.js';
-import { CONNECT_FIELDS } from '../connect/inventory/schema.js';
-import { derivedTopicsOf } from '../connect/model/connector-topics.js';
-import { CONNECT_TOPICS } from '../connect/model/names.js';
+import { connectSettingsOf } from '../features/connect/inventory/build.js';
+import { checkConnect } from '../features/connect/inventory/rules.js';
+import { CONNECT_FIELDS } from '../features/connect/inventory/schema.js';
+import { derivedTopicsOf } from '../features/connect/model/connector-topics.js';
+import { CONNECT_TOPICS } from '../features/connect/model/names.js';
 import type { FeatureBuildContext, FeatureRuleContext } from '../inventory/feature-context.js';
-import { checkMirror } from '../mirror/inventory/rules.js';
-import { mirrorSchema, mirrorSettingsOf } from '../mirror/inventory/schema.js';
+import { checkMirror } from '../features/mirror/inventory/rules.js';
+import { mirrorSchema, mirrorSettingsOf } from '../features/mirror/inventory/schema.js';
 import type { Cluster } from '../model/cluster.js';
-import { applicationSettingsOf, sparkStorageOf } from '../applications/inventory/build.js';
-import { checkApplications } from '../applications/inventory/rules.js';
-import { applicationsSchema, storageSchema } from '../applications/inventory/schema.js';
-import { checkMonitor, monitorSchema, monitorSettingsOf } from '../monitor/inventory/schema.js';
+import { applicationSettingsOf, sparkStorageOf } from '../features/applications/inventory/build.js';
+import { checkApplications } from '../features/applications/inventory/rules.js';
+import { applicationsSchema, storageSchema } from '../features/applications/inventory/schema.js';
+import { checkMonitor, monitorSchema, monitorSettingsOf } from '../features/monitor/inventory/schema.js';
 
 /** Top-level keys. */
 export const FEATURE_KEYS = {

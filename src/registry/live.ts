@@ -1,9 +1,9 @@
 // Registry of component runtimes. See "Add a component" in docs/development/extending.md.
-import { anyApplicationRuntime, applicationRuntimeOf } from '../applications/live/runtime.js';
+import { anyApplicationRuntime, applicationRuntimeOf } from '../features/applications/live/runtime.js';
 import { isApplication } from '../model/queries/applications.js';
 import type { ComponentName } from '../model/cluster.js';
 import type { ComponentRuntime } from '../model/component-runtime.js';
-import { calculatorRuntime, producerRuntime, sparkMasterRuntime, sparkWorkerRuntime } from '../streaming/live.js';
+import { calculatorRuntime, producerRuntime, sparkMasterRuntime, sparkWorkerRuntime } from '../features/streaming/live.js';
 import {
   clientListenerProblem,
   controllerRuntime,
@@ -12,8 +12,8 @@ import {
   zkBrokerChecks,
   zookeeperRuntime,
 } from '../kafka/live.js';
-import { connectRuntime } from '../connect/live/runtime.js';
-import { mirrorChecks } from '../mirror/checks/mirror.js';
+import { connectRuntime } from '../features/connect/live/runtime.js';
+import { mirrorChecks } from '../features/mirror/checks/mirror.js';
 
 export const componentRuntimes = {
   zookeeper: zookeeperRuntime,
@@ -35,4 +35,4 @@ export function runtimeOf(component: ComponentName): ComponentRuntime {
 }
 
 /** For `status`, and for the risks of stopping Spark. */
-export { formatSparkApp, readSparkApps, readSparkStatus, type RunningSparkApp, type SparkStatus } from '../streaming/live.js';
+export { formatSparkApp, readSparkApps, readSparkStatus, type RunningSparkApp, type SparkStatus } from '../features/streaming/live.js';

@@ -1,24 +1,24 @@
 // Registry of what the features contribute without I/O. See "Add a feature" in docs/development/extending.md.
-import { codeRecordPath } from '../applications/model/code-record.js';
-import { relocateApplications } from '../applications/model/placement.js';
-import { APPLICATION_CHANGES, APPLICATION_EFFECTS } from '../applications/plan/actions.js';
+import { codeRecordPath } from '../features/applications/model/code-record.js';
+import { relocateApplications } from '../features/applications/model/placement.js';
+import { APPLICATION_CHANGES, APPLICATION_EFFECTS } from '../features/applications/plan/actions.js';
 import {
   applicationSecretPathsOf,
   applicationSecretVariablesOf,
   applicationStatePathsOf,
   removedApplicationPathsOf,
   withoutApplicationsOnStandby,
-} from '../applications/plan/hooks.js';
-import { backupMonitoring } from '../backup/plan/monitoring.js';
-import { connectorDeletionBlocker } from '../connect/model/connector-topics.js';
-import { connectSecretsOf, hideSecretProperties } from '../connect/model/plain-secrets.js';
-import { CONNECTOR_CHANGES, CONNECTOR_EFFECTS } from '../connect/plan/actions.js';
-import { connectSpecsFor } from '../connect/plan/spec.js';
-import { MIRROR_TOPICS } from '../mirror/model/names.js';
-import { isMirroredTopic, MIRROR_CHANGES, MIRROR_EFFECTS, mirrorStatePathsOf, readMirrorState } from '../mirror/plan/hooks.js';
+} from '../features/applications/plan/hooks.js';
+import { backupMonitoring } from '../features/backup/plan/monitoring.js';
+import { connectorDeletionBlocker } from '../features/connect/model/connector-topics.js';
+import { connectSecretsOf, hideSecretProperties } from '../features/connect/model/plain-secrets.js';
+import { CONNECTOR_CHANGES, CONNECTOR_EFFECTS } from '../features/connect/plan/actions.js';
+import { connectSpecsFor } from '../features/connect/plan/spec.js';
+import { MIRROR_TOPICS } from '../features/mirror/model/names.js';
+import { isMirroredTopic, MIRROR_CHANGES, MIRROR_EFFECTS, mirrorStatePathsOf, readMirrorState } from '../features/mirror/plan/hooks.js';
 import type { Cluster, Host } from '../model/cluster.js';
-import { HOT_LIST_CHANGES, HOT_LIST_EFFECTS } from '../streaming/index.js';
-import { monitorVariablesOf } from '../monitor/model/settings.js';
+import { HOT_LIST_CHANGES, HOT_LIST_EFFECTS } from '../features/streaming/index.js';
+import { monitorVariablesOf } from '../features/monitor/model/settings.js';
 
 /** Each gives a feature's components for a Kafka release. */
 export const FEATURE_SPEC_SOURCES = [connectSpecsFor];

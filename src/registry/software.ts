@@ -5,11 +5,11 @@ import { identifyJmxExporterBundle, JMX_EXPORTER_RELEASE, jmxExporterProduct } f
 import { kafkaProduct } from '../bundle/products/kafka.js';
 import { sparkProduct } from '../bundle/products/spark.js';
 import type { Cluster } from '../model/cluster.js';
-import { sparkGenerationOf } from '../streaming/index.js';
-import { connectSoftware, connectLockFilesOf } from '../connect/live/software/sources.js';
+import { sparkGenerationOf } from '../features/streaming/index.js';
+import { connectSoftware, connectLockFilesOf } from '../features/connect/live/software/sources.js';
 import { javaProduct } from '../bundle/products/java.js';
 import { javaBundleNameOf } from '../model/queries/java.js';
-import { applicationSoftware } from '../applications/live/software/sources.js';
+import { applicationSoftware } from '../features/applications/live/software/sources.js';
 import { OAUTH_EXTENSION } from '../kafka/index.js';
 
 /** Only the software that a layout names is obtained. */

@@ -1,11 +1,11 @@
 // Registry of component specs. See "Add a component" in docs/development/extending.md.
-import { applicationSpecsOf, bareApplicationSpec } from '../applications/plan/spec.js';
+import { applicationSpecsOf, bareApplicationSpec } from '../features/applications/plan/spec.js';
 import { AppError } from '../errors/app-error.js';
 import { nearestName } from '../errors/nearest.js';
 import type { Cluster, ComponentName, KafkaSoftware } from '../model/cluster.js';
 import { isApplication, type ApplicationComponent } from '../model/queries/applications.js';
 import type { ComponentSpec } from '../model/component.js';
-import { streamingSpecsFor } from '../streaming/index.js';
+import { streamingSpecsFor } from '../features/streaming/index.js';
 import { kafkaReleaseOf, newestKafkaReleases, type KafkaRelease } from '../kafka/index.js';
 import { FEATURE_SPEC_SOURCES } from './plan.js';
 

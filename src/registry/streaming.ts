@@ -9,4 +9,4 @@ export {
   sparkMinorOf,
   supportedSparkVersions,
   totalCalculatorLag,
-} from '../streaming/index.js';
+} from '../features/streaming/index.js';

@@ -1,13 +1,13 @@
 // Registry of what the features add to the output of other commands. See "Add a feature" in docs/development/extending.md.
-import { toApplicationsSection } from '../applications/views/dashboard.js';
-import { applicationMetricFamilies } from '../applications/views/metrics.js';
-import { applicationStatusLines } from '../applications/views/status.js';
+import { toApplicationsSection } from '../features/applications/views/dashboard.js';
+import { applicationMetricFamilies } from '../features/applications/views/metrics.js';
+import { applicationStatusLines } from '../features/applications/views/status.js';
 import type { VerifyOutcome } from '../flows/verify.js';
 import type { MetricFamily } from '../views/exposition.js';
-import { connectorRowOfFinding, toConnectorsSection } from '../connect/views/dashboard.js';
-import { connectMetricFamilies } from '../connect/views/metrics.js';
+import { connectorRowOfFinding, toConnectorsSection } from '../features/connect/views/dashboard.js';
+import { connectMetricFamilies } from '../features/connect/views/metrics.js';
 import type { DashboardOverview } from '../flows/web/overview.js';
-import { formatMirrorSummary, toMirrorSection } from '../mirror/views/summary.js';
+import { formatMirrorSummary, toMirrorSection } from '../features/mirror/views/summary.js';
 import type { DashboardState } from '../views/web/events.js';
 import { memoizeLast } from '../views/web/sections.js';
 import type { FeatureStatus } from './flows.js';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { BackupResult } from '../../src/backup/flows/backup/summary.js';
+import type { BackupResult } from '../../src/features/backup/flows/backup/summary.js';
 import { CountOracle } from '../support/applications/count-oracle.js';
 import { memoryCheckpointOf, type Mistranslation } from '../support/applications/memory-checkpoint.js';
 import { APPLICATION, checkpointLocationOf, emptyHost, type MemoryHost } from '../support/applications/memory-host.js';

@@ -1,16 +1,16 @@
 // Runs the real backup and restore flows against an in-memory cluster and a real directory.
-import { checkpointSourceOf } from '../../src/applications/flows/backup.js';
-import { planCheckpointRestores } from '../../src/applications/flows/restore.js';
-import type { ApplicationCheckpoint } from '../../src/applications/model/checkpoint.js';
-import { openBackupForRestore } from '../../src/backup/live/rebuild.js';
-import { parseRestoreRecords, renderRestoreRecords } from '../../src/backup/model/restore-record.js';
+import { checkpointSourceOf } from '../../src/features/applications/flows/backup.js';
+import { planCheckpointRestores } from '../../src/features/applications/flows/restore.js';
+import type { ApplicationCheckpoint } from '../../src/features/applications/model/checkpoint.js';
+import { openBackupForRestore } from '../../src/features/backup/live/rebuild.js';
+import { parseRestoreRecords, renderRestoreRecords } from '../../src/features/backup/model/restore-record.js';
 import { AppError, errorMessageOf } from '../../src/errors/app-error.js';
-import { backUpFrom, checkBackup, type BackupOptions } from '../../src/backup/flows/backup.js';
-import type { BackupSource } from '../../src/backup/flows/backup/source.js';
-import type { BackupResult } from '../../src/backup/flows/backup/summary.js';
+import { backUpFrom, checkBackup, type BackupOptions } from '../../src/features/backup/flows/backup.js';
+import type { BackupSource } from '../../src/features/backup/flows/backup/source.js';
+import type { BackupResult } from '../../src/features/backup/flows/backup/summary.js';
 import { Retrier } from '../../src/run/transfer.js';
-import { restoreInto, type RestoreOptions, type RestoreResult } from '../../src/backup/flows/restore.js';
-import type { RestoreTarget } from '../../src/backup/flows/restore/target.js';
+import { restoreInto, type RestoreOptions, type RestoreResult } from '../../src/features/backup/flows/restore.js';
+import type { RestoreTarget } from '../../src/features/backup/flows/restore/target.js';
 import type { FlowOptions, Outcome } from '../../src/run/options.js';
 import type { ConsumerGroupList } from '../../src/model/observed.js';
 import { partitionName } from '../../src/model/plan/replicas.js';
@@ -22,8 +22,8 @@ import { memoryAdmin, notModelled, type Transport } from './memory-admin.js';
 import type { MemoryCluster } from './memory-cluster.js';
 import { SimulatedProcess, type Interruptions } from './process.js';
 import type { BackupStep } from './steps.js';
-import { NO_BACKUP_PARTICIPANT } from '../../src/backup/flows/participants.js';
-import { connectRestoreOf } from '../../src/connect/flows/restore.js';
+import { NO_BACKUP_PARTICIPANT } from '../../src/features/backup/flows/participants.js';
+import { connectRestoreOf } from '../../src/features/connect/flows/restore.js';
 
 export interface Exit<R> {
   /** The exit code, or the code of the error. */

@@ -1,5 +1,5 @@
 // Everything that one history runs on, and the violations that it has found.
-import type { RestoreResult } from '../../src/backup/flows/restore.js';
+import type { RestoreResult } from '../../src/features/backup/flows/restore.js';
 import { Commands, type Exit, type RestoreFlags } from './commands.js';
 import { Ledger } from './ledger.js';
 import { MemoryCluster, type MemoryTopic } from './memory-cluster.js';

@@ -2,8 +2,8 @@
 // @module-tag chromium
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { changes, ops, remedy } from '../../src/model/checks/remedy.js';
-import type { MirrorSummary } from '../../src/mirror/flows/summary.js';
-import { HotListHistory } from '../../src/streaming/flows/hot/trend.js';
+import type { MirrorSummary } from '../../src/features/mirror/flows/summary.js';
+import { HotListHistory } from '../../src/features/streaming/flows/hot/trend.js';
 import { EMPTY_DASHBOARD_SECTION, type DashboardOverview } from '../../src/flows/web/overview.js';
 import { openDashboard, type RunningDashboard } from '../../src/views/web/dashboard.js';
 import { browse, findInPath, type Browsing } from '../support/clients/browser.js';

@@ -2,9 +2,9 @@
 // @module-tag openssl
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { runStep } from '../../src/monitor/live/steps.js';
-import type { Receiver } from '../../src/monitor/model/settings.js';
-import { ownProblem, sendResultSchema, type Message } from '../../src/monitor/model/state.js';
+import { runStep } from '../../src/features/monitor/live/steps.js';
+import type { Receiver } from '../../src/features/monitor/model/settings.js';
+import { ownProblem, sendResultSchema, type Message } from '../../src/features/monitor/model/state.js';
 import { condaForgeAvailable, condaServer } from '../support/bed/conda-forge.js';
 import { CA_EXTENSIONS, CertificateMaker } from '../support/fixtures/certificate-maker.js';
 import { notificationsIn, startMailpit, startNtfy } from '../support/monitor/servers.js';

@@ -1,7 +1,7 @@
 // The monitor's loop as a process, with a host that refuses connections and receivers on loopback.
 import { execFileSync } from 'node:child_process';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { anyResult, runStep } from '../../src/monitor/live/steps.js';
+import { anyResult, runStep } from '../../src/features/monitor/live/steps.js';
 import { MockReceiver } from '../support/monitor/receiver.js';
 import { CLI_PATH, CliSandbox, type CliProcess } from './cli-process.js';
 

@@ -7,7 +7,7 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { TABLE_FORMATS } from '../../src/applications/model/package-fit.js';
+import { TABLE_FORMATS } from '../../src/features/applications/model/package-fit.js';
 import { writeBesideInventory } from '../support/applications/totals.js';
 import { describeCluster, type ClusterOptions } from '../support/bed/cluster-fixture.js';
 import { hostsWith, type TestInventory } from '../support/bed/inventory.js';

@@ -5,7 +5,7 @@ import { mkdtempSync, openSync, readFileSync, realpathSync, rmSync } from 'node:
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { spark13JavaOptions } from '../../src/streaming/spark/1.3/generation.js';
+import { spark13JavaOptions } from '../../src/features/streaming/spark/1.3/generation.js';
 import { freePort } from '../support/runner/ports.js';
 import { compileApplication, unpackSpark } from '../support/clients/spark-applications.js';
 import { waitUntil } from '../support/runner/wait-until.js';

@@ -5,7 +5,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { connectRestApi } from '../../src/connect/live/admin.js';
+import { connectRestApi } from '../../src/features/connect/live/admin.js';
 import type { HttpResponse } from '../../src/wire/http-json.js';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
 import { CONNECT_CONTRACT, CONTRACT_CONNECTOR, type ConnectContractContext } from '../support/contracts/connect-contract.js';
@@ -18,7 +18,7 @@ import { clientCertificate } from '../support/clients/kafka-4-client.js';
 import { Postgres, postgresAvailable } from '../support/connect/postgres.js';
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 import { waitUntil } from '../support/runner/wait-until.js';
-import type { ConnectorSummary } from '../../src/connect/checks/health/summary.js';
+import type { ConnectorSummary } from '../../src/features/connect/checks/health/summary.js';
 
 const DEADLINE_MS = 300_000;
 const PASSWORD = 'change-me';

@@ -1,8 +1,8 @@
 // Tests a backup of a real Kafka 0.8 broker, with and without ZooKeeper. The tests are independent.
 // @module-tag mvn
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { externalSource } from '../../src/backup/flows/backup/external-source.js';
-import type { BackupSource } from '../../src/backup/flows/backup/source.js';
+import { externalSource } from '../../src/features/backup/flows/backup/external-source.js';
+import type { BackupSource } from '../../src/features/backup/flows/backup/source.js';
 import { zkAdminFactory } from '../../src/kafka/zk/admin/admin.js';
 import type { KafkaAdmin } from '../../src/model/kafka-admin.js';
 import { BatchTooLargeError } from '../../src/model/record-log.js';

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { spark13JavaOptions } from '../../src/streaming/spark/1.3/generation.js';
+import { spark13JavaOptions } from '../../src/features/streaming/spark/1.3/generation.js';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
 import { JAVA_17 } from '../support/fixtures/cluster.js';
 import { describeRun, LATE_BATCHES } from '../support/bed/fams.js';

@@ -1,6 +1,6 @@
 // A launched cluster goes through all releases of Spark 4, with the calculator and a stateful application on its workers.
 import { expect, it } from 'vitest';
-import { spark4Generation } from '../../src/streaming/spark/4/generation.js';
+import { spark4Generation } from '../../src/features/streaming/spark/4/generation.js';
 import { CARELESS_TOTALS_FILES, LEAKS } from '../support/applications/careless.js';
 import { crawlSparkUis, expectMasked, expectOnlyExecutorLogs, SECRET, SECRET_WORD } from '../support/applications/spark-uis.js';
 import { expectExactTotals, sendOrders, TOTALS, TOTALS_INVENTORY, writeBesideInventory } from '../support/applications/totals.js';

@@ -3,7 +3,7 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import type { FeedResult } from '../../src/streaming/flows/feed.js';
+import type { FeedResult } from '../../src/features/streaming/flows/feed.js';
 import { expectDocumented } from '../cli/documented.js';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
 import { describeRun } from '../support/bed/fams.js';

@@ -12,7 +12,7 @@ import { cacheDirectory } from '../../src/bundle/cache.js';
 import { obtainJobsJar } from '../../src/bundle/jobs-jar.js';
 import { obtainBundle } from '../../src/bundle/obtain.js';
 import { sparkProduct } from '../../src/bundle/products/spark.js';
-import { spark4Generation } from '../../src/streaming/spark/4/generation.js';
+import { spark4Generation } from '../../src/features/streaming/spark/4/generation.js';
 
 const TIMEOUT_MS = 900_000;
 const LINKAGE = fileURLToPath(new URL('Linkage.java', import.meta.url));

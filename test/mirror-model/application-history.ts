@@ -1,6 +1,6 @@
 // Runs a history with an application through failovers, and judges what its queries have counted.
 import assert from 'node:assert/strict';
-import type { ApplicationCheckpoint } from '../../src/applications/model/checkpoint.js';
+import type { ApplicationCheckpoint } from '../../src/features/applications/model/checkpoint.js';
 import { AppError } from '../../src/errors/app-error.js';
 import { CountOracle } from '../support/applications/count-oracle.js';
 import { memoryCheckpointOf, type Mistranslation } from '../support/applications/memory-checkpoint.js';

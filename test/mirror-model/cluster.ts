@@ -1,11 +1,11 @@
 // One simulated cluster: logs, configs, ACLs, groups, and MirrorMaker 2 on its workers. Every call lets the world move on.
-import { CHECKPOINTS_TOPIC, MIRROR_TOPICS } from '../../src/mirror/model/names.js';
-import type { PairMember, RecordDigest, MemberState } from '../../src/mirror/model/member.js';
+import { CHECKPOINTS_TOPIC, MIRROR_TOPICS } from '../../src/features/mirror/model/names.js';
+import type { PairMember, RecordDigest, MemberState } from '../../src/features/mirror/model/member.js';
 import { AppError } from '../../src/errors/app-error.js';
 import type { Acl } from '../../src/model/acls.js';
 import type { Topic } from '../../src/model/cluster.js';
 import type { ConsumerGroupType } from '../../src/model/groups.js';
-import type { MirrorRecord, SavedComparison } from '../../src/mirror/model/state.js';
+import type { MirrorRecord, SavedComparison } from '../../src/features/mirror/model/state.js';
 import type { GroupWithOffsets } from '../../src/model/observed.js';
 import { partitionName, type PartitionId } from '../../src/model/plan/replicas.js';
 import type { TopicAlteration } from '../../src/model/kafka-admin.js';

@@ -1,7 +1,7 @@
 // What the unit tests of the mirror have in common.
 import { expect } from 'vitest';
 import { AppError } from '../../src/errors/app-error.js';
-import type { PairMember } from '../../src/mirror/model/member.js';
+import type { PairMember } from '../../src/features/mirror/model/member.js';
 import type { SimulatedCluster } from './cluster.js';
 import { mirroredWorld, type World } from './world.js';
 

@@ -1,14 +1,14 @@
 // Runs the product on simulated clusters: the stages of provision with the ordinary topic plan, the checks of verify, and failover.
-import { mirrorChecks } from '../../src/mirror/checks/mirror.js';
-import { mirrorSource } from '../../src/mirror/checks/source.js';
-import { decideFailover } from '../../src/mirror/flows/failover/decide.js';
-import type { FailoverMode, FailoverReport } from '../../src/mirror/flows/failover/decision.js';
-import type { FailoverParticipant } from '../../src/mirror/flows/failover/participant.js';
-import type { PairMember, Pause, StoppedMember, Wait } from '../../src/mirror/model/member.js';
-import { readMirrorStatus } from '../../src/mirror/checks/status.js';
+import { mirrorChecks } from '../../src/features/mirror/checks/mirror.js';
+import { mirrorSource } from '../../src/features/mirror/checks/source.js';
+import { decideFailover } from '../../src/features/mirror/flows/failover/decide.js';
+import type { FailoverMode, FailoverReport } from '../../src/features/mirror/flows/failover/decision.js';
+import type { FailoverParticipant } from '../../src/features/mirror/flows/failover/participant.js';
+import type { PairMember, Pause, StoppedMember, Wait } from '../../src/features/mirror/model/member.js';
+import { readMirrorStatus } from '../../src/features/mirror/checks/status.js';
 import { AppError, throwIfRefused } from '../../src/errors/app-error.js';
 import { buildCheckEvidence, clusterEvidenceEntry } from '../../src/model/checks/evidence.js';
-import { MirrorProvisioner } from '../../src/mirror/flows/provision.js';
+import { MirrorProvisioner } from '../../src/features/mirror/flows/provision.js';
 import type { ReconcileDecision } from '../../src/run/reconcile/reconcile.js';
 import { refuseUnacceptedRisks } from '../../src/run/reconcile/risks.js';
 import type { Finding } from '../../src/model/check.js';
@@ -20,10 +20,10 @@ import { planTopics } from '../../src/plan/topics.js';
 import { kraftCluster } from '../support/fixtures/kraft-facts.js';
 import type { SimulatedCluster } from './cluster.js';
 import { placeStages, inProvisionOrder } from '../../src/plan/provision-order.js';
-import { mirrorResourcesOf } from '../../src/mirror/model/claims.js';
-import type { ReadPair } from '../../src/mirror/flows/pair-reader.js';
+import { mirrorResourcesOf } from '../../src/features/mirror/model/claims.js';
+import type { ReadPair } from '../../src/features/mirror/flows/pair-reader.js';
 import { planStart } from '../../src/plan/services.js';
-import { aclsWithout } from '../../src/mirror/model/acls.js';
+import { aclsWithout } from '../../src/features/mirror/model/acls.js';
 
 /** One run of a command with the inventory of `cluster`. */
 export interface Command {

@@ -1,6 +1,6 @@
 // Runs a history of commands and of the events around them, and judges each result against what the two simulated clusters hold.
 import assert from 'node:assert/strict';
-import type { FailoverReport } from '../../src/mirror/flows/failover/decision.js';
+import type { FailoverReport } from '../../src/features/mirror/flows/failover/decision.js';
 import { AppError } from '../../src/errors/app-error.js';
 import { partitionName } from '../../src/model/plan/replicas.js';
 import type { SimulatedCluster } from './cluster.js';

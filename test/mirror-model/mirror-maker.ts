@@ -1,13 +1,13 @@
 // MirrorMaker 2 on the simulated workers, with or without the task of jobs/connect. test/support/contracts/mirror-contract.ts keeps it true.
 import assert from 'node:assert/strict';
-import { MIRROR_READER, MIRROR_WRITER } from '../../src/mirror/model/claims.js';
-import { CHECKPOINTS_CONNECTOR, RECORDS_CONNECTOR, SOURCE_ALIAS } from '../../src/mirror/model/names.js';
-import type { PairMember, MemberState } from '../../src/mirror/model/member.js';
+import { MIRROR_READER, MIRROR_WRITER } from '../../src/features/mirror/model/claims.js';
+import { CHECKPOINTS_CONNECTOR, RECORDS_CONNECTOR, SOURCE_ALIAS } from '../../src/features/mirror/model/names.js';
+import type { PairMember, MemberState } from '../../src/features/mirror/model/member.js';
 import { AppError } from '../../src/errors/app-error.js';
 import { partitionName, type PartitionId } from '../../src/model/plan/replicas.js';
 import { partitionOf, type SimulatedCluster } from './cluster.js';
 import { digestOf, marker, type Entry, type Log, type Readable } from './log.js';
-import type { ConnectorConfig } from '../../src/connect/model/settings.js';
+import type { ConnectorConfig } from '../../src/features/connect/model/settings.js';
 
 type StoredOffset = Readonly<Record<string, number>> & { readonly offset: number };
 

@@ -1,9 +1,9 @@
 // Two simulated clusters with producers and consumers, the real provision, verify and failover, and the invariants.
 import assert from 'node:assert/strict';
-import { failoverParticipantOf } from '../../src/applications/flows/failover.js';
-import type { ApplicationCheckpoint } from '../../src/applications/model/checkpoint.js';
-import type { FailoverMode, FailoverReport } from '../../src/mirror/flows/failover/decision.js';
-import type { Pause, Wait } from '../../src/mirror/model/member.js';
+import { failoverParticipantOf } from '../../src/features/applications/flows/failover.js';
+import type { ApplicationCheckpoint } from '../../src/features/applications/model/checkpoint.js';
+import type { FailoverMode, FailoverReport } from '../../src/features/mirror/flows/failover/decision.js';
+import type { Pause, Wait } from '../../src/features/mirror/model/member.js';
 import { AppError } from '../../src/errors/app-error.js';
 import type { ReconcileDecision } from '../../src/run/reconcile/reconcile.js';
 import { partitionName, type PartitionId } from '../../src/model/plan/replicas.js';

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { appendFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
-import { MonitorFiles } from '../../src/monitor/live/files.js';
+import { MonitorFiles } from '../../src/features/monitor/live/files.js';
 import { MONITOR_URLS, MonitorObserver, URL_TOKEN } from '../support/monitor/observer.js';
 import { Random } from '../world/random.js';
 import type { Log } from './converge.js';

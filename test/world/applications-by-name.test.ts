@@ -1,7 +1,7 @@
 // Random histories of three applications and the example job: edits, moves, removals, upgrades, and runs by name or in full, some killed.
 // Invariant: `launch NAME` changes no process, assignment or file of another service. The plans are the real ones.
 import { expect, it } from 'vitest';
-import { planApplications } from '../../src/applications/plan/launch.js';
+import { planApplications } from '../../src/features/applications/plan/launch.js';
 import { parseInventory } from '../../src/inventory/parse.js';
 import type { ComponentName } from '../../src/model/cluster.js';
 import type { HostFacts } from '../../src/model/facts.js';

@@ -3,12 +3,12 @@
 // old checkpoint; and a complete run leaves nothing to do. The plan is the real one; the hosts and the assignments are modelled here.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { applicationPathsOf, checkpointOf } from '../../src/applications/model/paths.js';
-import { relocateApplications } from '../../src/applications/model/placement.js';
-import { certificateNameOf } from '../../src/applications/model/principals.js';
-import type { Assignments } from '../../src/applications/plan/assignments.js';
-import { deployedApplicationsOf } from '../../src/applications/plan/deployed.js';
-import { planApplications } from '../../src/applications/plan/launch.js';
+import { applicationPathsOf, checkpointOf } from '../../src/features/applications/model/paths.js';
+import { relocateApplications } from '../../src/features/applications/model/placement.js';
+import { certificateNameOf } from '../../src/features/applications/model/principals.js';
+import type { Assignments } from '../../src/features/applications/plan/assignments.js';
+import { deployedApplicationsOf } from '../../src/features/applications/plan/deployed.js';
+import { planApplications } from '../../src/features/applications/plan/launch.js';
 import type { CredentialsAndAcls } from '../../src/model/acls.js';
 import type { Cluster, Host } from '../../src/model/cluster.js';
 import type { HostFacts } from '../../src/model/facts.js';
@@ -19,9 +19,9 @@ import { declaredSoftwareVersions } from '../../src/run/assumed.js';
 import { clusterWith, HOSTS } from '../support/applications/fixtures.js';
 import { fileOf, freshHost, runningService } from '../support/fixtures/facts.js';
 import { Random } from './random.js';
-import { formatResetRequest } from '../../src/applications/model/changes.js';
-import { applicationsOf } from '../../src/applications/model/settings.js';
-import { parseStamp } from '../../src/applications/model/stamp.js';
+import { formatResetRequest } from '../../src/features/applications/model/changes.js';
+import { applicationsOf } from '../../src/features/applications/model/settings.js';
+import { parseStamp } from '../../src/features/applications/model/stamp.js';
 import { decideStart, type CheckpointRecord } from './launcher.js';
 
 const SEEDS = Array.from({ length: process.env['FAMS_OPS_FULL'] === '1' ? 400 : 20 }, (_, i) => i + 1);

@@ -1,6 +1,6 @@
 // The commands as run in the simulation: the real planning code, with a simulated final verification.
 import { decideDestroy } from '../../src/flows/destroy.js';
-import { decideLaunch } from '../../src/streaming/flows/launch.js';
+import { decideLaunch } from '../../src/features/streaming/flows/launch.js';
 import { decideProvision } from '../../src/flows/provision.js';
 import { decideHostReplacement } from '../../src/flows/replace/decision.js';
 import { decideReassignments } from '../../src/flows/reassign/reassignment.js';

@@ -1,7 +1,7 @@
 // Status reads from the simulated services, which are also recorded as the operator's observations.
 import type { ControllerQueries } from '../../src/kafka/kraft/quorum/live/controllers.js';
-import type { JobStateReader, JobStateReply } from '../../src/streaming/live/job-states.js';
-import type { SparkMasterStatusReader } from '../../src/streaming/spark/live/masters.js';
+import type { JobStateReader, JobStateReply } from '../../src/features/streaming/live/job-states.js';
+import type { SparkMasterStatusReader } from '../../src/features/streaming/spark/live/masters.js';
 import type { ZooKeeperRuntimeDeps } from '../../src/kafka/zk/zookeeper/live.js';
 import type { HostName } from '../../src/model/cluster.js';
 import type { Operator } from './operator.js';

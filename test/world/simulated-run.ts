@@ -1,12 +1,12 @@
 // Builds a `Run` for the real reconciler, with simulated connections, dependencies and observation.
 import type { ApplyDependencies } from '../../src/apply/context.js';
 import { runtimeOf } from '../../src/registry/live.js';
-import { createCalculatorRuntime } from '../../src/streaming/calculator/live.js';
+import { createCalculatorRuntime } from '../../src/features/streaming/calculator/live.js';
 import { createControllerRuntime } from '../../src/kafka/kraft/quorum/live.js';
 import { createBrokerRuntime } from '../../src/kafka/live/broker.js';
-import { createProducerRuntime } from '../../src/streaming/producer/live.js';
-import { createSparkMasterRuntime } from '../../src/streaming/spark/master/live.js';
-import { createSparkWorkerRuntime } from '../../src/streaming/spark/worker/live.js';
+import { createProducerRuntime } from '../../src/features/streaming/producer/live.js';
+import { createSparkMasterRuntime } from '../../src/features/streaming/spark/master/live.js';
+import { createSparkWorkerRuntime } from '../../src/features/streaming/spark/worker/live.js';
 import { createZooKeeperRuntime } from '../../src/kafka/zk/zookeeper/live.js';
 import { AppError } from '../../src/errors/app-error.js';
 import { queryHostFacts } from '../../src/run/reads.js';

@@ -1,5 +1,5 @@
-import type { ApplicationsResult } from '../../applications/flows/list.js';
-import { formatApplications } from '../../applications/views/status.js';
+import type { ApplicationsResult } from '../../features/applications/flows/list.js';
+import { formatApplications } from '../../features/applications/views/status.js';
 import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 
@@ -10,7 +10,7 @@ export default class Applications extends BaseCommand<typeof Applications, Appli
   static override examples = [example('', 'List all applications'), example('--json', 'Print the list as JSON, with each query')];
 
   protected override async act(_input: CommandInput<typeof Applications>, flow: FlowOptions): Promise<Outcome<ApplicationsResult>> {
-    const { listApplications } = await import('../../applications/flows/list.js');
+    const { listApplications } = await import('../../features/applications/flows/list.js');
     return listApplications(flow);
   }
 

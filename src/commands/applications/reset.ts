@@ -1,5 +1,5 @@
 import * as Args from '@oclif/core/args';
-import type { ResetResult } from '../../applications/flows/reset.js';
+import type { ResetResult } from '../../features/applications/flows/reset.js';
 import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 import { formatActionResults } from '../../views/actions.js';
@@ -12,7 +12,7 @@ export default class ApplicationsReset extends BaseCommand<typeof ApplicationsRe
   static override args = { name: Args.string({ required: true, description: 'Name of the application in the inventory.' }) };
 
   protected override async act({ args }: CommandInput<typeof ApplicationsReset>, flow: FlowOptions): Promise<Outcome<ResetResult>> {
-    const { resetApplication } = await import('../../applications/flows/reset.js');
+    const { resetApplication } = await import('../../features/applications/flows/reset.js');
     return resetApplication({ ...flow, name: args.name });
   }
 

@@ -1,6 +1,6 @@
-import type { ConnectorsResult } from '../../connect/flows/connectors.js';
+import type { ConnectorsResult } from '../../features/connect/flows/connectors.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
-import { formatConnectors } from '../../connect/views/connectors.js';
+import { formatConnectors } from '../../features/connect/views/connectors.js';
 import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
 
 export default class Connectors extends BaseCommand<typeof Connectors, ConnectorsResult> {
@@ -10,7 +10,7 @@ export default class Connectors extends BaseCommand<typeof Connectors, Connector
   static override examples = [example('', 'List all connectors'), example('--json', 'Print the list as JSON')];
 
   protected override async act(_input: CommandInput<typeof Connectors>, flow: FlowOptions): Promise<Outcome<ConnectorsResult>> {
-    const { listConnectors } = await import('../../connect/flows/connectors.js');
+    const { listConnectors } = await import('../../features/connect/flows/connectors.js');
     return listConnectors(flow);
   }
 

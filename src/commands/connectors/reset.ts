@@ -1,8 +1,8 @@
 import * as Args from '@oclif/core/args';
 import type { FlowOptions, Outcome } from '../../run/options.js';
-import { formatConnectorChange } from '../../connect/views/connectors.js';
+import { formatConnectorChange } from '../../features/connect/views/connectors.js';
 import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
-import type { ConnectorSummary } from '../../connect/checks/health/summary.js';
+import type { ConnectorSummary } from '../../features/connect/checks/health/summary.js';
 
 export default class ConnectorsReset extends BaseCommand<typeof ConnectorsReset, ConnectorSummary> {
   static override summary = 'Delete the offsets of a connector, so that it starts again';
@@ -12,7 +12,7 @@ export default class ConnectorsReset extends BaseCommand<typeof ConnectorsReset,
   static override args = { name: Args.string({ required: true, description: 'Connector name, as listed by "fams-ops connectors".' }) };
 
   protected override async act({ args }: CommandInput<typeof ConnectorsReset>, flow: FlowOptions): Promise<Outcome<ConnectorSummary>> {
-    const { resetConnector } = await import('../../connect/flows/connectors.js');
+    const { resetConnector } = await import('../../features/connect/flows/connectors.js');
     return resetConnector({ ...flow, name: args.name });
   }
 

@@ -1,8 +1,8 @@
 import * as Args from '@oclif/core/args';
 import type { FlowOptions, Outcome } from '../../run/options.js';
-import { formatConnectorChange } from '../../connect/views/connectors.js';
+import { formatConnectorChange } from '../../features/connect/views/connectors.js';
 import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
-import type { ConnectorSummary } from '../../connect/checks/health/summary.js';
+import type { ConnectorSummary } from '../../features/connect/checks/health/summary.js';
 
 export default class ConnectorsRestart extends BaseCommand<typeof ConnectorsRestart, ConnectorSummary> {
   static override summary = 'Restart a connector and its tasks';
@@ -12,7 +12,7 @@ export default class ConnectorsRestart extends BaseCommand<typeof ConnectorsRest
   static override args = { name: Args.string({ required: true, description: 'Connector name, as listed by "fams-ops connectors".' }) };
 
   protected override async act({ args }: CommandInput<typeof ConnectorsRestart>, flow: FlowOptions): Promise<Outcome<ConnectorSummary>> {
-    const { restartConnector } = await import('../../connect/flows/connectors.js');
+    const { restartConnector } = await import('../../features/connect/flows/connectors.js');
     return restartConnector({ ...flow, name: args.name });
   }
 

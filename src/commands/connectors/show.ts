@@ -1,7 +1,7 @@
 import * as Args from '@oclif/core/args';
-import type { ConnectorDetails } from '../../connect/flows/connectors.js';
+import type { ConnectorDetails } from '../../features/connect/flows/connectors.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
-import { formatConnectorDetails } from '../../connect/views/connectors.js';
+import { formatConnectorDetails } from '../../features/connect/views/connectors.js';
 import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
 
 export default class ConnectorsShow extends BaseCommand<typeof ConnectorsShow, ConnectorDetails> {
@@ -11,7 +11,7 @@ export default class ConnectorsShow extends BaseCommand<typeof ConnectorsShow, C
   static override args = { name: Args.string({ required: true, description: 'Connector name, as listed by "fams-ops connectors".' }) };
 
   protected override async act({ args }: CommandInput<typeof ConnectorsShow>, flow: FlowOptions): Promise<Outcome<ConnectorDetails>> {
-    const { showConnector } = await import('../../connect/flows/connectors.js');
+    const { showConnector } = await import('../../features/connect/flows/connectors.js');
     return showConnector({ ...flow, name: args.name });
   }
 

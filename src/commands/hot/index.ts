@@ -1,9 +1,9 @@
 import * as Flags from '@oclif/core/flags';
-import type { HotListResult } from '../../streaming/flows/hot/reader.js';
+import type { HotListResult } from '../../features/streaming/flows/hot/reader.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 import type { WebResult } from '../../flows/web.js';
 import { jsonResultEnvelope } from '../../views/envelope.js';
-import { formatHotList } from '../../streaming/views/hot.js';
+import { formatHotList } from '../../features/streaming/views/hot.js';
 import { createTerminalScreen } from '../../views/terminal/screen.js';
 import { BaseCommand, toReportedError, example, type CommandInput } from '../../cli/base-command.js';
 import { streamHotList } from '../../cli/hot-list-output.js';

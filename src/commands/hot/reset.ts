@@ -1,7 +1,7 @@
 import * as Flags from '@oclif/core/flags';
 import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
-import type { HotResetResult } from '../../streaming/flows/hot/reset.js';
+import type { HotResetResult } from '../../features/streaming/flows/hot/reset.js';
 import { formatActionResults } from '../../views/actions.js';
 
 export default class HotReset extends BaseCommand<typeof HotReset, HotResetResult> {
@@ -14,7 +14,7 @@ export default class HotReset extends BaseCommand<typeof HotReset, HotResetResul
   };
 
   protected override async act({ flags }: CommandInput<typeof HotReset>, flow: FlowOptions): Promise<Outcome<HotResetResult>> {
-    const { resetHotList } = await import('../../streaming/flows/hot/reset.js');
+    const { resetHotList } = await import('../../features/streaming/flows/hot/reset.js');
     return resetHotList({ ...flow, recounts: flags.recount });
   }
 

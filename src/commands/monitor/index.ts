@@ -1,6 +1,6 @@
 import * as Flags from '@oclif/core/flags';
 import { currentProgram } from '../../cli/program.js';
-import type { MonitorResult } from '../../monitor/flows/output.js';
+import type { MonitorResult } from '../../features/monitor/flows/output.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 import { formatTable } from '../../views/terminal/table.js';
 import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
@@ -36,7 +36,7 @@ export default class Monitor extends BaseCommand<typeof Monitor, MonitorResult> 
           'For Prometheus, Nagios or Icinga, run "fams-ops monitor --output DIR".',
         ],
       });
-    const { monitor } = await import('../../monitor/flows/output.js');
+    const { monitor } = await import('../../features/monitor/flows/output.js');
     const { node, script: program } = currentProgram();
     return monitor({ ...flow, output: flags.output, metrics: flags.metrics, backup: flags.backup, node, program });
   }

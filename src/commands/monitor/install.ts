@@ -1,7 +1,7 @@
 import { currentProgram } from '../../cli/program.js';
 import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
-import type { InstallResult } from '../../monitor/flows/install.js';
-import { formatInstall } from '../../monitor/views/monitor.js';
+import type { InstallResult } from '../../features/monitor/flows/install.js';
+import { formatInstall } from '../../features/monitor/views/monitor.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 
 export default class MonitorInstall extends BaseCommand<typeof MonitorInstall, InstallResult> {
@@ -11,7 +11,7 @@ export default class MonitorInstall extends BaseCommand<typeof MonitorInstall, I
   static override examples = [example('', 'Send a test message, make a backup and start the monitor')];
 
   protected override async act(_input: CommandInput<typeof MonitorInstall>, flow: FlowOptions): Promise<Outcome<InstallResult>> {
-    return (await import('../../monitor/flows/install.js')).installMonitor(flow, currentProgram());
+    return (await import('../../features/monitor/flows/install.js')).installMonitor(flow, currentProgram());
   }
 
   protected override readonly show = formatInstall;

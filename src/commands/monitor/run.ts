@@ -21,11 +21,11 @@ export default class MonitorRun extends BaseCommand<typeof MonitorRun, object> {
         cluster: null,
         ok: true,
         exitCode: 0,
-        result: await (await import('../../monitor/flows/step.js')).performStep(flow),
+        result: await (await import('../../features/monitor/flows/step.js')).performStep(flow),
       };
     // The loop is idle for months. V8 would grow its young generation by tens of megabytes meanwhile.
     setFlagsFromString('--semi-space-growth-factor=1');
-    const { runMonitor } = await import('../../monitor/flows/run.js');
+    const { runMonitor } = await import('../../features/monitor/flows/run.js');
     const cluster = await runMonitor(
       { inventory, isInstalled: flags.installed, log: flags.quiet ? () => undefined : log },
       { ...currentProgram(), env, signal },

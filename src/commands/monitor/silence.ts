@@ -1,7 +1,7 @@
 import * as Args from '@oclif/core/args';
 import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
-import type { SilenceResult } from '../../monitor/flows/status.js';
-import { formatSilence } from '../../monitor/views/monitor.js';
+import type { SilenceResult } from '../../features/monitor/flows/status.js';
+import { formatSilence } from '../../features/monitor/views/monitor.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 
 export default class MonitorSilence extends BaseCommand<typeof MonitorSilence, SilenceResult> {
@@ -11,7 +11,7 @@ export default class MonitorSilence extends BaseCommand<typeof MonitorSilence, S
   static override args = { duration: Args.string({ required: true, description: 'Such as 30m or 2h; at most 7d.' }) };
 
   protected override async act({ args }: CommandInput<typeof MonitorSilence>, flow: FlowOptions): Promise<Outcome<SilenceResult>> {
-    return (await import('../../monitor/flows/status.js')).silenceMonitor(args.duration, flow);
+    return (await import('../../features/monitor/flows/status.js')).silenceMonitor(args.duration, flow);
   }
 
   protected override readonly show = formatSilence;

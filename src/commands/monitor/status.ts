@@ -1,6 +1,6 @@
 import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
-import type { MonitorStatus } from '../../monitor/flows/status.js';
-import { formatStatus } from '../../monitor/views/monitor.js';
+import type { MonitorStatus } from '../../features/monitor/flows/status.js';
+import { formatStatus } from '../../features/monitor/views/monitor.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 
 export default class MonitorStatusCommand extends BaseCommand<typeof MonitorStatusCommand, MonitorStatus> {
@@ -11,7 +11,7 @@ export default class MonitorStatusCommand extends BaseCommand<typeof MonitorStat
   protected override readonly resultIsErrors = true;
 
   protected override async act(_input: CommandInput<typeof MonitorStatusCommand>, flow: FlowOptions): Promise<Outcome<MonitorStatus>> {
-    return (await import('../../monitor/flows/status.js')).monitorStatus(flow);
+    return (await import('../../features/monitor/flows/status.js')).monitorStatus(flow);
   }
 
   protected override readonly show = formatStatus;

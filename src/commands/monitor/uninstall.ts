@@ -1,6 +1,6 @@
 import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
-import type { UninstallResult } from '../../monitor/flows/install.js';
-import { formatUninstall } from '../../monitor/views/monitor.js';
+import type { UninstallResult } from '../../features/monitor/flows/install.js';
+import { formatUninstall } from '../../features/monitor/views/monitor.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 
 export default class MonitorUninstall extends BaseCommand<typeof MonitorUninstall, UninstallResult> {
@@ -9,7 +9,7 @@ export default class MonitorUninstall extends BaseCommand<typeof MonitorUninstal
   static override examples = [example('', 'Remove the monitor of this inventory')];
 
   protected override async act(_input: CommandInput<typeof MonitorUninstall>, flow: FlowOptions): Promise<Outcome<UninstallResult>> {
-    return (await import('../../monitor/flows/install.js')).uninstallMonitor(flow);
+    return (await import('../../features/monitor/flows/install.js')).uninstallMonitor(flow);
   }
 
   protected override readonly show = formatUninstall;

@@ -1,4 +1,4 @@
-// Each application of the inventory is a component of its own, so that every command can name it. See src/applications.
+// Each application of the inventory is a component of its own, so that every command can name it. See src/features/applications.
 import type { ComponentName } from '../cluster.js';
 
 const PREFIX = 'app-';

@@ -1,5 +1,5 @@
 // Inventories with applications, and the facts of hosts that run them.
-import { deployedApplicationsOf, type DeployedApplication } from '../../../src/applications/plan/deployed.js';
+import { deployedApplicationsOf, type DeployedApplication } from '../../../src/features/applications/plan/deployed.js';
 import { parseInventory } from '../../../src/inventory/parse.js';
 import type { Cluster } from '../../../src/model/cluster.js';
 import type { FactsByHost } from '../../../src/model/facts.js';

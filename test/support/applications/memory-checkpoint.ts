@@ -1,10 +1,10 @@
-// The flows' access to an in-memory host, in place of src/applications/flows/checkpoints.ts.
+// The flows' access to an in-memory host, in place of src/features/applications/flows/checkpoints.ts.
 import { text } from 'node:stream/consumers';
-import { isApplied, LAST_OFFSET, type Move, type OffsetRun } from '../../../src/applications/model/changes.js';
-import type { ApplicationCheckpoint, CheckpointSite, StoredCheckpoint } from '../../../src/applications/model/checkpoint.js';
-import { copyDirOf, isOnDisk } from '../../../src/applications/model/places.js';
-import type { StoredQuery } from '../../../src/applications/model/queries.js';
-import type { FileToSave } from '../../../src/backup/model/checkpoints.js';
+import { isApplied, LAST_OFFSET, type Move, type OffsetRun } from '../../../src/features/applications/model/changes.js';
+import type { ApplicationCheckpoint, CheckpointSite, StoredCheckpoint } from '../../../src/features/applications/model/checkpoint.js';
+import { copyDirOf, isOnDisk } from '../../../src/features/applications/model/places.js';
+import type { StoredQuery } from '../../../src/features/applications/model/queries.js';
+import type { FileToSave } from '../../../src/features/backup/model/checkpoints.js';
 import { APPLICATION, directoryAt, progressAt, queriesOf, recordAt, writeRecord, type MemoryHost } from './memory-host.js';
 
 export type Mistranslation = (run: OffsetRun) => OffsetRun;

@@ -1,7 +1,7 @@
 // What an application has on one host and on S3, in memory. The state of a query is the ids of the records that it has counted.
 import { z } from 'zod';
-import type { CheckpointChange } from '../../../src/applications/model/changes.js';
-import { isOnDisk } from '../../../src/applications/model/places.js';
+import type { CheckpointChange } from '../../../src/features/applications/model/changes.js';
+import { isOnDisk } from '../../../src/features/applications/model/places.js';
 import {
   parseOffsetsFile,
   recordedQueriesOf,
@@ -9,7 +9,7 @@ import {
   type Position,
   type QueryProgress,
   type StoredQuery,
-} from '../../../src/applications/model/queries.js';
+} from '../../../src/features/applications/model/queries.js';
 
 export const APPLICATION = 'totals';
 export const PLACES = ['/fast/', '/slow/'] as const;

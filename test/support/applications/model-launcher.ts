@@ -1,6 +1,6 @@
 // Starts an application with two counting queries on an in-memory host. See CheckpointChanges.java and Checkpoint.java.
-import { isApplied, translateOffsets, type Install, type Move } from '../../../src/applications/model/changes.js';
-import { offsetsIn, type SourceOffset } from '../../../src/applications/model/queries.js';
+import { isApplied, translateOffsets, type Install, type Move } from '../../../src/features/applications/model/changes.js';
+import { offsetsIn, type SourceOffset } from '../../../src/features/applications/model/queries.js';
 import { partitionName } from '../../../src/model/plan/replicas.js';
 import {
   directoryAt,

@@ -1,8 +1,8 @@
 // Inventories of test clusters, typed by the product's schema.
 import { stringify } from 'yaml';
 import type { z } from 'zod';
-import type { storageSchema } from '../../../src/applications/inventory/schema.js';
-import type { ConnectSection } from '../../../src/connect/inventory/schema.js';
+import type { storageSchema } from '../../../src/features/applications/inventory/schema.js';
+import type { ConnectSection } from '../../../src/features/connect/inventory/schema.js';
 import type { HostEntryObject, Inventory, InventorySection } from '../../../src/inventory/schema/schema.js';
 import type { KafkaSection, SparkSection } from '../../../src/inventory/schema/section.js';
 import { addressOf } from './bed.js';

@@ -1,34 +1,34 @@
 // The JSON result of each command, by its arguments. The types are the product's own, so the compiler finds tests that have gone stale.
-import type { BackupResult } from '../../../src/backup/flows/backup/summary.js';
+import type { BackupResult } from '../../../src/features/backup/flows/backup/summary.js';
 import type { CheckCommandResult } from '../../../src/flows/check.js';
 import type { ClientConfigOutput } from '../../../src/flows/client-config.js';
 import type { DestroyResult } from '../../../src/flows/destroy.js';
 import type { DiagResult } from '../../../src/flows/diag.js';
 import type { ExecResult } from '../../../src/flows/exec.js';
-import type { FailoverResult } from '../../../src/mirror/flows/failover.js';
-import type { FeedResult } from '../../../src/streaming/flows/feed.js';
+import type { FailoverResult } from '../../../src/features/mirror/flows/failover.js';
+import type { FeedResult } from '../../../src/features/streaming/flows/feed.js';
 import type { FirewallResult } from '../../../src/flows/firewall.js';
-import type { ConnectorDetails, ConnectorsResult } from '../../../src/connect/flows/connectors.js';
+import type { ConnectorDetails, ConnectorsResult } from '../../../src/features/connect/flows/connectors.js';
 import type { GroupsResult } from '../../../src/flows/groups.js';
 import type { GroupDetails } from '../../../src/flows/groups/show.js';
 import type { HistoryResult } from '../../../src/flows/history.js';
 import type { LogsResult } from '../../../src/flows/logs.js';
 import type { DeployResult } from '../../../src/flows/provision/result.js';
 import type { ReassignResult } from '../../../src/flows/reassign/reassignment.js';
-import type { RestoreResult } from '../../../src/backup/flows/restore.js';
+import type { RestoreResult } from '../../../src/features/backup/flows/restore.js';
 import type { ServiceControlResult } from '../../../src/flows/services.js';
 import type { StatusResult } from '../../../src/flows/status.js';
-import type { SubmitResult } from '../../../src/applications/flows/submit.js';
+import type { SubmitResult } from '../../../src/features/applications/flows/submit.js';
 import type { TopicsResult } from '../../../src/flows/topics.js';
 import type { TopicTrimResult } from '../../../src/flows/topics/trim.js';
 import type { TopicDeleteResult } from '../../../src/flows/topics/delete.js';
 import type { TopicDetails } from '../../../src/flows/topics/show.js';
 import type { VerifyResult } from '../../../src/flows/verify.js';
 import type { WhatifResult } from '../../../src/flows/whatif.js';
-import type { ConnectorSummary } from '../../../src/connect/checks/health/summary.js';
-import type { ResetResult } from '../../../src/applications/flows/reset.js';
-import type { ApplicationsResult } from '../../../src/applications/flows/list.js';
-import type { HotResetResult } from '../../../src/streaming/flows/hot/reset.js';
+import type { ConnectorSummary } from '../../../src/features/connect/checks/health/summary.js';
+import type { ResetResult } from '../../../src/features/applications/flows/reset.js';
+import type { ApplicationsResult } from '../../../src/features/applications/flows/list.js';
+import type { HotResetResult } from '../../../src/features/streaming/flows/hot/reset.js';
 
 interface Results {
   backup: BackupResult;

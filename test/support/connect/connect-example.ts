@@ -2,7 +2,7 @@
 import { execa } from 'execa';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { CONNECT_FIELDS } from '../../../src/connect/inventory/schema.js';
+import { CONNECT_FIELDS } from '../../../src/features/connect/inventory/schema.js';
 import type { Bed } from '../bed/bed.js';
 import type { Fams } from '../bed/fams.js';
 import type { TestInventory } from '../bed/inventory.js';

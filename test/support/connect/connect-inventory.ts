@@ -1,13 +1,13 @@
 // Inventories with connectors, and what a plan makes of them, without a cluster.
-import { renderConnectorConfig } from '../../../src/connect/model/connector-config.js';
-import type { RuleInputs } from '../../../src/connect/plan/rules/rule.js';
-import type { ConnectSection } from '../../../src/connect/inventory/schema.js';
+import { renderConnectorConfig } from '../../../src/features/connect/model/connector-config.js';
+import type { RuleInputs } from '../../../src/features/connect/plan/rules/rule.js';
+import type { ConnectSection } from '../../../src/features/connect/inventory/schema.js';
 import type { Cluster } from '../../../src/model/cluster.js';
-import type { DeployedConnector } from '../../../src/connect/model/admin.js';
+import type { DeployedConnector } from '../../../src/features/connect/model/admin.js';
 import { parse } from '../../unit/inventory/read.js';
 import { inventoryText, type TestInventory } from '../bed/inventory.js';
-import { reviewConnectors } from '../../../src/connect/plan/rules/review.js';
-import type { ConnectorConfig } from '../../../src/connect/model/settings.js';
+import { reviewConnectors } from '../../../src/features/connect/plan/rules/review.js';
+import type { ConnectorConfig } from '../../../src/features/connect/model/settings.js';
 import { isCreatedByFeature } from '../../../src/registry/plan.js';
 
 export type ConnectorEntry = NonNullable<ConnectSection['connectors']>[number];

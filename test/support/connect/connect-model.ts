@@ -1,9 +1,9 @@
 // Two Connect workers in memory, on which the real planner and the real executors of connectors run.
 import { basename } from 'node:path';
-import { connectorExecutors } from '../../../src/connect/flows/executors.js';
+import { connectorExecutors } from '../../../src/features/connect/flows/executors.js';
 import type { ClusterExecutorContext, ExecutorResult } from '../../../src/apply/executors/executor.js';
 import { createAdmin } from '../../../src/kafka/live/generations.js';
-import type { ConnectAdmin } from '../../../src/connect/model/admin.js';
+import type { ConnectAdmin } from '../../../src/features/connect/model/admin.js';
 import type { LiveCluster } from '../../../src/model/live.js';
 import type { Action } from '../../../src/model/plan/action.js';
 import type { ResolvedCluster } from '../../../src/model/resolved.js';
@@ -13,9 +13,9 @@ import { sha256 } from '../../../src/util/sha256.js';
 import { KAFKA_BUNDLE, resolvedFor } from '../fixtures/cluster.js';
 import { freshHost } from '../fixtures/facts.js';
 import { instantClock } from '../fakes/instant-clock.js';
-import { CONNECT, CONNECT_EXTENSION } from '../../../src/connect/model/names.js';
-import { planConnectors } from '../../../src/connect/plan/connectors.js';
-import type { Connector, ConnectorConfig, ConnectorTargetState } from '../../../src/connect/model/settings.js';
+import { CONNECT, CONNECT_EXTENSION } from '../../../src/features/connect/model/names.js';
+import { planConnectors } from '../../../src/features/connect/plan/connectors.js';
+import type { Connector, ConnectorConfig, ConnectorTargetState } from '../../../src/features/connect/model/settings.js';
 
 export const WORKERS = ['a.test', 'b.test'] as const;
 

@@ -1,6 +1,6 @@
 // The mirror's contract on two real clusters, with independent clients and Kafka's tools.
 import { z } from 'zod';
-import { RECORDS_CONNECTOR } from '../../../src/mirror/model/names.js';
+import { RECORDS_CONNECTOR } from '../../../src/features/mirror/model/names.js';
 import type { Bed } from '../bed/bed.js';
 import type { ContractPair } from '../contracts/mirror-contract.js';
 import type { Site } from './mirror-pair.js';

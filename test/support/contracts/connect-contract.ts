@@ -1,7 +1,7 @@
 // Contract tests for ConnectAdmin, run against the simulated Connect and a real worker. They share one connector, and run in order.
 import { expect } from 'vitest';
-import type { ConnectAdmin } from '../../../src/connect/model/admin.js';
-import type { ConnectorConfig } from '../../../src/connect/model/settings.js';
+import type { ConnectAdmin } from '../../../src/features/connect/model/admin.js';
+import type { ConnectorConfig } from '../../../src/features/connect/model/settings.js';
 
 export interface ConnectContractContext {
   readonly admin: Pick<ConnectAdmin, 'connectors' | 'config' | 'create' | 'update' | 'setState' | 'delete' | 'offsets'>;

@@ -1,6 +1,6 @@
 // What the mirror's source connector does, for the simulated one of test/mirror-model and the real one alike.
 import { expect, it } from 'vitest';
-import type { Position } from '../../../src/mirror/model/positions.js';
+import type { Position } from '../../../src/features/mirror/model/positions.js';
 
 /** Each has one partition. Values are numbers, and so are the keys of the compacted topic. */
 export const CONTRACT_TOPICS = {

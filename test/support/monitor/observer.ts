@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { z } from 'zod';
-import { stateSchema, type MonitorState } from '../../../src/monitor/model/state.js';
+import { stateSchema, type MonitorState } from '../../../src/features/monitor/model/state.js';
 import type { Bed } from '../bed/bed.js';
 import { waitUntil } from '../runner/wait-until.js';
 

@@ -1,8 +1,8 @@
 // Whom the logs blame when the brokers refuse a client.
 import { expect, it } from 'vitest';
-import { parseOutputs, parseRefusals } from '../../../src/applications/live/access.js';
-import { findAccessProblem, type AccessProblem } from '../../../src/applications/model/access.js';
-import { principalOf } from '../../../src/applications/model/principals.js';
+import { parseOutputs, parseRefusals } from '../../../src/features/applications/live/access.js';
+import { findAccessProblem, type AccessProblem } from '../../../src/features/applications/model/access.js';
+import { principalOf } from '../../../src/features/applications/model/principals.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
 import { clusterWith, totalsOf } from '../../support/applications/fixtures.js';
 

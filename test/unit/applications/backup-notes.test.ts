@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkpointSourcesOf } from '../../../src/applications/flows/backup.js';
+import { checkpointSourcesOf } from '../../../src/features/applications/flows/backup.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
 import { clusterWith, HOSTS, totalsOf } from '../../support/applications/fixtures.js';
 import { fileOf, freshHost } from '../../support/fixtures/facts.js';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { applicationChecks } from '../../../src/applications/checks/running.js';
+import { applicationChecks } from '../../../src/features/applications/checks/running.js';
 import { facts as factsSource } from '../../../src/model/checks/check.js';
 import { buildCheckEvidence, perHostEvidenceEntry } from '../../../src/model/checks/evidence.js';
 import type { ServiceFacts } from '../../../src/model/facts.js';

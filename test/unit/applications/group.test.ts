@@ -1,6 +1,6 @@
 // The group of an application is judged by its service, because the launcher also commits at each start.
 import { expect, it } from 'vitest';
-import { withoutApplicationRoles } from '../../../src/applications/model/placement.js';
+import { withoutApplicationRoles } from '../../../src/features/applications/model/placement.js';
 import { assessGroupLag } from '../../../src/flows/groups/judge.js';
 import { requireNoStandaloneConsumer } from '../../../src/flows/groups/standalone.js';
 import type { ObservedGroup } from '../../../src/flows/groups/summary.js';

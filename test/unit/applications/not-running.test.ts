@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { applicationChecks } from '../../../src/applications/checks/running.js';
-import { summarizeApplications } from '../../../src/applications/checks/summary.js';
-import { withoutApplicationRoles } from '../../../src/applications/model/placement.js';
-import { applicationStatusLines, formatApplications } from '../../../src/applications/views/status.js';
-import type { MirrorRecord } from '../../../src/mirror/model/state.js';
+import { applicationChecks } from '../../../src/features/applications/checks/running.js';
+import { summarizeApplications } from '../../../src/features/applications/checks/summary.js';
+import { withoutApplicationRoles } from '../../../src/features/applications/model/placement.js';
+import { applicationStatusLines, formatApplications } from '../../../src/features/applications/views/status.js';
+import type { MirrorRecord } from '../../../src/features/mirror/model/state.js';
 import { facts as factsSource } from '../../../src/model/checks/check.js';
 import { buildCheckEvidence, perHostEvidenceEntry } from '../../../src/model/checks/evidence.js';
 import type { FactsByHost, ServiceFacts } from '../../../src/model/facts.js';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { packageNotes } from '../../../src/applications/flows/package-notes.js';
-import { declaredMismatchesOf, parseCoordinates, TABLE_FORMATS } from '../../../src/applications/model/package-fit.js';
+import { packageNotes } from '../../../src/features/applications/flows/package-notes.js';
+import { declaredMismatchesOf, parseCoordinates, TABLE_FORMATS } from '../../../src/features/applications/model/package-fit.js';
 import { clusterWith } from '../../support/applications/fixtures.js';
 import { Project } from './software/project.js';
 

@@ -1,11 +1,16 @@
 import { expect, it } from 'vitest';
-import { applicationPathsOf } from '../../../src/applications/model/paths.js';
-import { localCheckpointWarnings, planCheckpointMove, renameWarnings, writtenFileWarnings } from '../../../src/applications/plan/moves.js';
+import { applicationPathsOf } from '../../../src/features/applications/model/paths.js';
+import {
+  localCheckpointWarnings,
+  planCheckpointMove,
+  renameWarnings,
+  writtenFileWarnings,
+} from '../../../src/features/applications/plan/moves.js';
 import { pendingApplicationNotes } from '../../../src/plan/pending-applications.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
 import { clusterWith, HOSTS, totalsOf } from '../../support/applications/fixtures.js';
 import { fileOf, freshHost, provisioned, runningService } from '../../support/fixtures/facts.js';
-import { decideReset } from '../../../src/applications/flows/reset.js';
+import { decideReset } from '../../../src/features/applications/flows/reset.js';
 import { decideServiceActions } from '../../../src/flows/services.js';
 
 const resolvedWith = (keys: object) => resolveClusterFromInventory(clusterWith(keys));

@@ -1,8 +1,8 @@
 // How `groups reset` moves the queries of an application.
 import { expect, it } from 'vitest';
-import { afterMoves } from '../../../src/applications/model/changes.js';
-import type { StoredQuery } from '../../../src/applications/model/queries.js';
-import { planPosition } from '../../../src/applications/plan/position.js';
+import { afterMoves } from '../../../src/features/applications/model/changes.js';
+import type { StoredQuery } from '../../../src/features/applications/model/queries.js';
+import { planPosition } from '../../../src/features/applications/plan/position.js';
 
 const queryAt = (name: string, offset: number, isStateful: boolean): StoredQuery => ({
   name,

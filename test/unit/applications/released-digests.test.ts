@@ -1,6 +1,6 @@
 // The hosts have these digests from 0.9.0. With others, an unchanged inventory would look new, and a finished application would run again.
 import { expect, it } from 'vitest';
-import { versionDigestIn } from '../../../src/applications/plan/launcher-files.js';
+import { versionDigestIn } from '../../../src/features/applications/plan/launcher-files.js';
 import { inventoryVersionOf } from '../../../src/plan/inventory-digest.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
 import { clusterWith, totalsOf } from '../../support/applications/fixtures.js';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { readPysparkLock } from '../../../src/applications/live/software/pyspark.js';
-import { s3JarsOf } from '../../../src/applications/live/software/s3.js';
-import { TABLE_FORMATS } from '../../../src/applications/model/package-fit.js';
-import { sparkReleaseWarnings } from '../../../src/applications/plan/spark-release.js';
+import { readPysparkLock } from '../../../src/features/applications/live/software/pyspark.js';
+import { s3JarsOf } from '../../../src/features/applications/live/software/s3.js';
+import { TABLE_FORMATS } from '../../../src/features/applications/model/package-fit.js';
+import { sparkReleaseWarnings } from '../../../src/features/applications/plan/spark-release.js';
 import { readBundleLockFile } from '../../../src/bundle/lock.js';
 import { sparkProduct } from '../../../src/bundle/products/spark.js';
 import { AppError } from '../../../src/errors/app-error.js';
@@ -10,7 +10,7 @@ import type { FactsByHost } from '../../../src/model/facts.js';
 import type { ResolvedCluster } from '../../../src/model/resolved.js';
 import { planLaunch } from '../../../src/plan/plan.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
-import { spark4Generation } from '../../../src/streaming/spark/4/generation.js';
+import { spark4Generation } from '../../../src/features/streaming/spark/4/generation.js';
 import { clusterWith, HOSTS, totalsOf } from '../../support/applications/fixtures.js';
 import { fileOf, freshHost, provisioned, runningService } from '../../support/fixtures/facts.js';
 

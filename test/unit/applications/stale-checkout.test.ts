@@ -2,9 +2,9 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { guardAgainstStaleCheckout } from '../../../src/applications/flows/stale-checkout.js';
-import { codeRecordPath } from '../../../src/applications/model/code-record.js';
-import { planApplications } from '../../../src/applications/plan/launch.js';
+import { guardAgainstStaleCheckout } from '../../../src/features/applications/flows/stale-checkout.js';
+import { codeRecordPath } from '../../../src/features/applications/model/code-record.js';
+import { planApplications } from '../../../src/features/applications/plan/launch.js';
 import type { FactsByHost } from '../../../src/model/facts.js';
 import type { ResolvedCluster } from '../../../src/model/resolved.js';
 import { componentTierFilter, filterComponents } from '../../../src/plan/component-filter.js';

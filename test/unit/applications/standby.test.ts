@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withApplicationsAsMembers } from '../../../src/mirror/flows/member/member.js';
+import { withApplicationsAsMembers } from '../../../src/features/mirror/flows/member/member.js';
 import { freshHost, runningService } from '../../support/fixtures/facts.js';
 
 it.each([

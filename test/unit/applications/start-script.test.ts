@@ -4,7 +4,7 @@ import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmS
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { secretsTextOf } from '../../../src/applications/plan/secrets.js';
+import { secretsTextOf } from '../../../src/features/applications/plan/secrets.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
 import { clusterWith, totalsOf } from '../../support/applications/fixtures.js';
 

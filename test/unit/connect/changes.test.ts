@@ -1,6 +1,6 @@
 // Config changes of a deployed connector that lose or repeat records.
 import { expect, it } from 'vitest';
-import { reviewChanges } from '../../../src/connect/plan/changes.js';
+import { reviewChanges } from '../../../src/features/connect/plan/changes.js';
 import { clusterWith, deployedFrom, mysqlSource, postgresSource, sink } from '../../support/connect/connect-inventory.js';
 
 const TABLE = { 'table.include.list': 'public.a', 'publication.autocreate.mode': 'disabled' };

@@ -1,14 +1,14 @@
 // How connectors are judged by what Connect, the workers' extension and the consumer groups report.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { activitySchema } from '../../../src/connect/live/responses.js';
-import { patternOfAllFamilies } from '../../../src/connect/model/plugins/registry.js';
-import type { ConnectState, DeployedConnector, TaskActivity } from '../../../src/connect/model/admin.js';
+import { activitySchema } from '../../../src/features/connect/live/responses.js';
+import { patternOfAllFamilies } from '../../../src/features/connect/model/plugins/registry.js';
+import type { ConnectState, DeployedConnector, TaskActivity } from '../../../src/features/connect/model/admin.js';
 import type { ConsumerGroup } from '../../../src/model/observed.js';
 import { connectorNamed, resolvedWith } from '../../support/connect/connect-model.js';
-import { rootCauseOf } from '../../../src/connect/model/root-cause.js';
-import { summarizeConnectors, withDeclaredState } from '../../../src/connect/checks/health/summary.js';
-import type { ConnectorConfig } from '../../../src/connect/model/settings.js';
+import { rootCauseOf } from '../../../src/features/connect/model/root-cause.js';
+import { summarizeConnectors, withDeclaredState } from '../../../src/features/connect/checks/health/summary.js';
+import type { ConnectorConfig } from '../../../src/features/connect/model/settings.js';
 
 const TRACE = [
   'org.apache.kafka.connect.errors.ConnectException: Exiting the task',

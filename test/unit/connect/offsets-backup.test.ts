@@ -1,11 +1,11 @@
 // The invariant: a restore never gives a source offsets beyond the records that it has restored.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Manifest, SavedConnector, TopicCopy } from '../../../src/backup/model/manifest.js';
-import { EMPTY_PARTITION } from '../../../src/backup/model/copies.js';
-import { mergeConnectors } from '../../../src/connect/flows/backup.js';
-import { planConnectorRestore, type ConnectorWriter } from '../../../src/connect/flows/restore.js';
-import { savedTopicsOf } from '../../../src/backup/flows/participants.js';
+import type { Manifest, SavedConnector, TopicCopy } from '../../../src/features/backup/model/manifest.js';
+import { EMPTY_PARTITION } from '../../../src/features/backup/model/copies.js';
+import { mergeConnectors } from '../../../src/features/connect/flows/backup.js';
+import { planConnectorRestore, type ConnectorWriter } from '../../../src/features/connect/flows/restore.js';
+import { savedTopicsOf } from '../../../src/features/backup/flows/participants.js';
 
 const TOPICS = ['a', 'b', 'c'];
 

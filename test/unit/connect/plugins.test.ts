@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { obtainPlugin } from '../../../src/connect/live/software/plugin.js';
+import { obtainPlugin } from '../../../src/features/connect/live/software/plugin.js';
 
 describe('a plugin', { tags: ['python3'] }, () => {
   const dir = mkdtempSync(join(tmpdir(), 'fams-ops-plugins-'));

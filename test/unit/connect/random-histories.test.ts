@@ -4,7 +4,7 @@
 import fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import { ConnectModel, connectorNamed, resolvedWith } from '../../support/connect/connect-model.js';
-import { renderConnectorConfig } from '../../../src/connect/model/connector-config.js';
+import { renderConnectorConfig } from '../../../src/features/connect/model/connector-config.js';
 
 /** One name is a prefix of another. */
 const NAMES = ['db', 'db-2', 'db.x'];

@@ -1,6 +1,6 @@
 // What a plan refuses in the connectors of an inventory, and what it only warns about.
 import { describe, expect, it } from 'vitest';
-import type { RuleInputs } from '../../../src/connect/plan/rules/rule.js';
+import type { RuleInputs } from '../../../src/features/connect/plan/rules/rule.js';
 import type { Cluster } from '../../../src/model/cluster.js';
 import {
   clusterWith,

@@ -3,15 +3,15 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { formatConfigDiff } from '../../../src/connect/model/connector-config.js';
-import { hideSecretProperties, looksLikeSecret, withoutSecretsInTraces } from '../../../src/connect/model/plain-secrets.js';
-import { readSecretFileChecksums } from '../../../src/connect/flows/secret-files.js';
+import { formatConfigDiff } from '../../../src/features/connect/model/connector-config.js';
+import { hideSecretProperties, looksLikeSecret, withoutSecretsInTraces } from '../../../src/features/connect/model/plain-secrets.js';
+import { readSecretFileChecksums } from '../../../src/features/connect/flows/secret-files.js';
 import { secretValuesOf } from '../../../src/run/secrets.js';
 import { clusterWith, otherSource, textWith } from '../../support/connect/connect-inventory.js';
 import { connectorNamed } from '../../support/connect/connect-model.js';
 import { warningsOf } from '../inventory/read.js';
-import { planConnectors } from '../../../src/connect/plan/connectors.js';
-import { validationError } from '../../../src/connect/plan/config-errors.js';
+import { planConnectors } from '../../../src/features/connect/plan/connectors.js';
+import { validationError } from '../../../src/features/connect/plan/config-errors.js';
 
 it.each([
   ['value.converter.basic.auth.user.info', 'bob:hunter2'],

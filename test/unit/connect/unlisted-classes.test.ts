@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parseJavaClassFile } from '../../../src/util/class-file.js';
-import { pluginClassesIn } from '../../../src/connect/live/software/classes.js';
+import { pluginClassesIn } from '../../../src/features/connect/live/software/classes.js';
 import { corrupted, fuzzBinaryParser } from '../../support/fuzz/fuzz-bytes.js';
 
 const API = 'org.apache.kafka.connect.transforms';

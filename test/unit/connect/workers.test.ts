@@ -1,11 +1,11 @@
 // Requests to workers that are failing, and the parts of a plan that concern the workers as a whole.
 import { describe, expect, it } from 'vitest';
-import { connectRestApi } from '../../../src/connect/live/admin.js';
-import type { DeployedConnector } from '../../../src/connect/model/admin.js';
+import { connectRestApi } from '../../../src/features/connect/live/admin.js';
+import type { DeployedConnector } from '../../../src/features/connect/model/admin.js';
 import type { HttpResponse } from '../../../src/wire/http-json.js';
 import { ConnectModel, connectorNamed, resolvedWith } from '../../support/connect/connect-model.js';
-import { planHalts, pluginVersionNotes } from '../../../src/connect/plan/workers.js';
-import { patternOfAllFamilies } from '../../../src/connect/model/plugins/registry.js';
+import { planHalts, pluginVersionNotes } from '../../../src/features/connect/plan/workers.js';
+import { patternOfAllFamilies } from '../../../src/features/connect/model/plugins/registry.js';
 import { textWith } from '../../support/connect/connect-inventory.js';
 import { warningsOf } from '../inventory/read.js';
 

@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { generatedSecret } from '../../../src/apply/new-secret.js';
 import { logs } from '../../../src/flows/logs.js';
-import { runSparkDriver } from '../../../src/applications/flows/submit/driver.js';
+import { runSparkDriver } from '../../../src/features/applications/flows/submit/driver.js';
 import { ParsedScriptOutput } from '../../../src/hosts/facts/records.js';
 import { readSecretFiles } from '../../../src/hosts/session/read-secret.js';
 import { loadRemoteScript, requireScriptSuccess } from '../../../src/hosts/session/scripts.js';

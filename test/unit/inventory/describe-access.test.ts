@@ -1,6 +1,6 @@
 // Tests `describe` under `users:`: the ACLs of a monitoring tool.
 import { expect, it } from 'vitest';
-import { missingAccess, planWriteBlock } from '../../../src/mirror/model/acls.js';
+import { missingAccess, planWriteBlock } from '../../../src/features/mirror/model/acls.js';
 import type { ManagedAcl } from '../../../src/model/acls.js';
 import { describeAcls, isOptionalAcl, requiredAclsOf } from '../../../src/model/queries/acls.js';
 import { namedAclOf } from '../../../src/model/queries/unmanaged-access.js';

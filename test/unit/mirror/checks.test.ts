@@ -1,7 +1,7 @@
 // Tests what verify reports of a pair, and that its remedies help, on the clusters of test/mirror-model.
 import { describe, expect, it } from 'vitest';
 import { AppError } from '../../../src/errors/app-error.js';
-import { PartitionFaults, type PartitionFault } from '../../../src/mirror/model/member.js';
+import { PartitionFaults, type PartitionFault } from '../../../src/features/mirror/model/member.js';
 import { APPLICATION, grant } from '../../mirror-model/cluster.js';
 import { expectRefusal, idleWorld, intercept, ORDERS, RECORD } from '../../mirror-model/fixtures.js';
 import { mirroredWorld, succeed, World } from '../../mirror-model/world.js';

@@ -1,11 +1,11 @@
 // Tests the comparison of two logs against their known differences, and the checksums that it relies on.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compareKeys } from '../../../src/mirror/model/compare/keys.js';
-import { compareRecords, type Reading } from '../../../src/mirror/model/compare/records.js';
-import type { PartitionSnapshot } from '../../../src/mirror/model/compare/snapshot.js';
-import { formatComparisons, parseComparisons } from '../../../src/mirror/model/record.js';
-import { digestOf, takeoverDigestOf } from '../../../src/mirror/flows/member/digest.js';
+import { compareKeys } from '../../../src/features/mirror/model/compare/keys.js';
+import { compareRecords, type Reading } from '../../../src/features/mirror/model/compare/records.js';
+import type { PartitionSnapshot } from '../../../src/features/mirror/model/compare/snapshot.js';
+import { formatComparisons, parseComparisons } from '../../../src/features/mirror/model/record.js';
+import { digestOf, takeoverDigestOf } from '../../../src/features/mirror/flows/member/digest.js';
 import { SimulatedCluster } from '../../mirror-model/cluster.js';
 import { ORDERS } from '../../mirror-model/fixtures.js';
 import { liveKeysOf, marker, type Entry } from '../../mirror-model/log.js';

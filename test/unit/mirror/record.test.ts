@@ -1,9 +1,9 @@
 // Tests which copies of conf/mirror.json make a majority for a read.
 import { expect, it } from 'vitest';
-import { recordStore } from '../../../src/mirror/flows/member/host-state.js';
-import { mirrorRecordPath } from '../../../src/mirror/model/names.js';
-import { formatMirrorRecord, recordedMirrorOf } from '../../../src/mirror/model/record.js';
-import type { MirrorRecord } from '../../../src/mirror/model/state.js';
+import { recordStore } from '../../../src/features/mirror/flows/member/host-state.js';
+import { mirrorRecordPath } from '../../../src/features/mirror/model/names.js';
+import { formatMirrorRecord, recordedMirrorOf } from '../../../src/features/mirror/model/record.js';
+import type { MirrorRecord } from '../../../src/features/mirror/model/state.js';
 import { kraftCluster } from '../../support/fixtures/kraft-facts.js';
 import { fileOf, freshHost } from '../../support/fixtures/facts.js';
 

@@ -1,9 +1,9 @@
 // Tests what provision and failover refuse, and what they leave alone, on the clusters of test/mirror-model.
 import { describe, expect, it } from 'vitest';
-import { planMirrorRemoval } from '../../../src/mirror/plan/steps.js';
-import { formatMirrorRecord, parseMirrorRecord } from '../../../src/mirror/model/record.js';
-import { applyMirrorStep } from '../../../src/mirror/live/steps.js';
-import { failoverLines } from '../../../src/mirror/views/failover.js';
+import { planMirrorRemoval } from '../../../src/features/mirror/plan/steps.js';
+import { formatMirrorRecord, parseMirrorRecord } from '../../../src/features/mirror/model/record.js';
+import { applyMirrorStep } from '../../../src/features/mirror/live/steps.js';
+import { failoverLines } from '../../../src/features/mirror/views/failover.js';
 import { APPLICATION, grant } from '../../mirror-model/cluster.js';
 import { expectRefusal, idleWorld, ORDERS, RECORD } from '../../mirror-model/fixtures.js';
 import { mirroredWorld, succeed, World } from '../../mirror-model/world.js';

@@ -1,6 +1,6 @@
 // Which of the standby's copies are in the way of a restore on the primary, on the clusters of test/mirror-model.
 import { expect, it } from 'vitest';
-import { copiesOfDeletedTopics } from '../../../src/mirror/flows/restore.js';
+import { copiesOfDeletedTopics } from '../../../src/features/mirror/flows/restore.js';
 import { mirroredWorld, succeed, type World } from '../../mirror-model/world.js';
 
 const copiesIn = ({ east, west }: World): Promise<readonly string[]> =>

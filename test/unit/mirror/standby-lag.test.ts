@@ -1,6 +1,6 @@
 // The lag that `status` and the dashboard show, on the clusters of test/mirror-model.
 import { expect, it } from 'vitest';
-import { readStandbyLag } from '../../../src/mirror/live/standby-lag.js';
+import { readStandbyLag } from '../../../src/features/mirror/live/standby-lag.js';
 import type { SimulatedCluster } from '../../mirror-model/cluster.js';
 import { idleWorld } from '../../mirror-model/fixtures.js';
 import { succeed, type World } from '../../mirror-model/world.js';

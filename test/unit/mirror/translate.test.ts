@@ -1,7 +1,7 @@
 // Tests the translation of group offsets between logs that markers, compaction and retention have made different.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { translateGroups, type Translation } from '../../../src/mirror/live/translate.js';
+import { translateGroups, type Translation } from '../../../src/features/mirror/live/translate.js';
 import { SimulatedCluster } from '../../mirror-model/cluster.js';
 import { digestOf, marker } from '../../mirror-model/log.js';
 

@@ -3,11 +3,11 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { CheckReport } from '../../../src/model/check.js';
 import type { HostFacts } from '../../../src/model/facts.js';
-import { advance, noticesFor, withAccepted } from '../../../src/monitor/model/incidents.js';
-import { problemsOf } from '../../../src/monitor/model/problems.js';
-import { observationsOf, peerAfter } from '../../../src/monitor/model/round.js';
-import { receiverNameOf, type MonitorSettings } from '../../../src/monitor/model/settings.js';
-import { EMPTY_STATE, stateSchema, type MonitorState, type Notice } from '../../../src/monitor/model/state.js';
+import { advance, noticesFor, withAccepted } from '../../../src/features/monitor/model/incidents.js';
+import { problemsOf } from '../../../src/features/monitor/model/problems.js';
+import { observationsOf, peerAfter } from '../../../src/features/monitor/model/round.js';
+import { receiverNameOf, type MonitorSettings } from '../../../src/features/monitor/model/settings.js';
+import { EMPTY_STATE, stateSchema, type MonitorState, type Notice } from '../../../src/features/monitor/model/state.js';
 import { freshHost, runningService } from '../../support/fixtures/facts.js';
 
 const ROUND_MS = 30_000;

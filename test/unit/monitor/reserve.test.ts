@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync, statfsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { PartialBackupFile, withDiskReserve } from '../../../src/backup/live/files.js';
+import { PartialBackupFile, withDiskReserve } from '../../../src/features/backup/live/files.js';
 
 it('refuses a write into the reserve, and only while one is set', async () => {
   const root = mkdtempSync(join(tmpdir(), 'fams-reserve-'));

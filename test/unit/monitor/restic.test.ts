@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { Restic } from '../../../src/monitor/live/restic.js';
+import { Restic } from '../../../src/features/monitor/live/restic.js';
 import { DAY_MS } from '../../../src/util/units.js';
 import { CliSandbox } from '../../cli/cli-process.js';
 import { isMinioAvailable, resticVariables } from '../../support/clients/minio.js';

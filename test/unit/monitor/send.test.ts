@@ -2,10 +2,10 @@
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { send, sendHeartbeat } from '../../../src/monitor/live/send.js';
-import { fitMessage } from '../../../src/monitor/model/message.js';
-import type { Receiver } from '../../../src/monitor/model/settings.js';
-import { ownProblem, type Message } from '../../../src/monitor/model/state.js';
+import { send, sendHeartbeat } from '../../../src/features/monitor/live/send.js';
+import { fitMessage } from '../../../src/features/monitor/model/message.js';
+import type { Receiver } from '../../../src/features/monitor/model/settings.js';
+import { ownProblem, type Message } from '../../../src/features/monitor/model/state.js';
 import { manualBlocks } from '../../support/manual/manual-page.js';
 import { MockReceiver, type Received } from '../../support/monitor/receiver.js';
 

@@ -13,7 +13,7 @@ import {
   usersWithOtherPassword,
   staleCredentials,
   usersWithUncheckedPassword,
-} from '../../../src/mirror/model/acls.js';
+} from '../../../src/features/mirror/model/acls.js';
 import type { CredentialsAndAcls, SuppliedPasswordState } from '../../../src/model/acls.js';
 import type { Cluster } from '../../../src/model/cluster.js';
 import type { Action } from '../../../src/model/plan/action.js';

@@ -1,12 +1,12 @@
 // Fuzz tests for the parsers of status pages, state files and documents.
 import fc from 'fast-check';
 import { describe, it } from 'vitest';
-import { parseCalculatorEpoch, parseHotList } from '../../../src/streaming/hot-list/document.js';
+import { parseCalculatorEpoch, parseHotList } from '../../../src/features/streaming/hot-list/document.js';
 import { readProperties } from '../../../src/service-files/formats/properties-parser.js';
-import { parseJobState } from '../../../src/streaming/job-state.js';
+import { parseJobState } from '../../../src/features/streaming/job-state.js';
 import { parseOffsetSamples } from '../../../src/model/queries/offset-samples/ring-parser.js';
 import { parseReplicaBytes } from '../../../src/kafka/live/replica-sizes.js';
-import { parseMasterStatus } from '../../../src/streaming/spark/master-status.js';
+import { parseMasterStatus } from '../../../src/features/streaming/spark/master-status.js';
 import { parseIdentityRecord } from '../../../src/plan/resolve/ids.js';
 import { FUZZ_TIMEOUT_MS } from '../../support/fuzz/fuzz-limits.js';
 import { fuzzTextParser } from '../../support/fuzz/fuzz-text.js';

@@ -1,17 +1,17 @@
 // The calculator and producer checks, based on the state that the jobs report.
 import { describe, expect, it } from 'vitest';
-import { calculatorBatch } from '../../../src/streaming/calculator/checks/batch.js';
-import { calculatorCounts } from '../../../src/streaming/calculator/checks/counts.js';
-import { calculatorLag } from '../../../src/streaming/calculator/checks/lag.js';
-import { calculatorSnapshot } from '../../../src/streaming/calculator/checks/snapshot.js';
-import { producerSends } from '../../../src/streaming/producer/checks/sends.js';
+import { calculatorBatch } from '../../../src/features/streaming/calculator/checks/batch.js';
+import { calculatorCounts } from '../../../src/features/streaming/calculator/checks/counts.js';
+import { calculatorLag } from '../../../src/features/streaming/calculator/checks/lag.js';
+import { calculatorSnapshot } from '../../../src/features/streaming/calculator/checks/snapshot.js';
+import { producerSends } from '../../../src/features/streaming/producer/checks/sends.js';
 import type { ServiceFacts } from '../../../src/model/facts.js';
 import { COUNTING, PRODUCING, reportLines, STANDBY, streamingCluster } from '../../support/fixtures/evidence-streaming.js';
-import { calculatorRecords } from '../../../src/streaming/calculator/checks/records.js';
-import { calculatorPublish, type PublishedList } from '../../../src/streaming/calculator/checks/publish.js';
+import { calculatorRecords } from '../../../src/features/streaming/calculator/checks/records.js';
+import { calculatorPublish, type PublishedList } from '../../../src/features/streaming/calculator/checks/publish.js';
 import { read } from '../../support/fixtures/evidence.js';
-import { calculatorLog } from '../../../src/streaming/calculator/checks/log.js';
-import { calculatorSite } from '../../../src/streaming/calculator/checks/site.js';
+import { calculatorLog } from '../../../src/features/streaming/calculator/checks/log.js';
+import { calculatorSite } from '../../../src/features/streaming/calculator/checks/site.js';
 
 const STOPPED: Partial<ServiceFacts> = { state: 'stopped', pid: null };
 

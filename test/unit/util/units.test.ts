@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseReassignmentPace } from '../../../src/cli/reassignment-flags.js';
 import { AppError } from '../../../src/errors/app-error.js';
-import { parseBackupDuration } from '../../../src/backup/flows/backup.js';
+import { parseBackupDuration } from '../../../src/features/backup/flows/backup.js';
 import { parseSinceFlag } from '../../../src/flows/history.js';
 import { parseSeekPosition } from '../../../src/model/seek-position.js';
 import { validateDuration } from '../../../src/inventory/schema/fields.js';

@@ -1,10 +1,10 @@
 // The hosts run the last inventory of a history, and an earlier one checks them.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { checkpointSourcesOf } from '../../../src/applications/flows/backup.js';
-import { checkpointOf } from '../../../src/applications/model/paths.js';
-import { deployedApplicationsOf } from '../../../src/applications/plan/deployed.js';
-import { clusterOfInstalled, installedApplicationsOf } from '../../../src/applications/plan/installed.js';
+import { checkpointSourcesOf } from '../../../src/features/applications/flows/backup.js';
+import { checkpointOf } from '../../../src/features/applications/model/paths.js';
+import { deployedApplicationsOf } from '../../../src/features/applications/plan/deployed.js';
+import { clusterOfInstalled, installedApplicationsOf } from '../../../src/features/applications/plan/installed.js';
 import { adjustToOldCopy } from '../../../src/flows/verify-old-copy.js';
 import { parseInventory } from '../../../src/inventory/parse.js';
 import type { CheckReport } from '../../../src/model/check.js';

@@ -1,8 +1,8 @@
 // What `launch` says about code that will not work as its author expects.
 import { expect, it } from 'vitest';
-import { withCodeWarnings } from '../../../../src/applications/flows/code-warnings.js';
-import { codeWarningsOf } from '../../../../src/applications/live/software/code-warnings.js';
-import { applicationsOf } from '../../../../src/applications/model/settings.js';
+import { withCodeWarnings } from '../../../../src/features/applications/flows/code-warnings.js';
+import { codeWarningsOf } from '../../../../src/features/applications/live/software/code-warnings.js';
+import { applicationsOf } from '../../../../src/features/applications/model/settings.js';
 import { componentTierFilter, filterComponents } from '../../../../src/plan/component-filter.js';
 import { planLaunch } from '../../../../src/plan/plan.js';
 import { resolveClusterFromInventory } from '../../../../src/run/assumed.js';

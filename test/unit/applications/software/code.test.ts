@@ -1,9 +1,9 @@
 // The bundle of an application's own code: what it contains, its digest and cache, and the check of a jar.
 import { rmSync, statSync, symlinkSync, truncateSync } from 'node:fs';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { MAX_CODE_BYTES } from '../../../../src/applications/live/software/code-tree.js';
-import { applicationSoftware } from '../../../../src/applications/live/software/sources.js';
-import type { Application, Program } from '../../../../src/applications/model/settings.js';
+import { MAX_CODE_BYTES } from '../../../../src/features/applications/live/software/code-tree.js';
+import { applicationSoftware } from '../../../../src/features/applications/live/software/sources.js';
+import type { Application, Program } from '../../../../src/features/applications/model/settings.js';
 import type { Bundle } from '../../../../src/bundle/obtain.js';
 import { filesIn, Project } from './project.js';
 

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { machine } from 'node:os';
 import { expect, it } from 'vitest';
-import { judgeProgram, readProgramEvidence } from '../../../../src/applications/checks/program.js';
+import { judgeProgram, readProgramEvidence } from '../../../../src/features/applications/checks/program.js';
 import { resolveClusterFromInventory } from '../../../../src/run/assumed.js';
 import { clusterWith, totalsOf } from '../../../support/applications/fixtures.js';
 import { dirOf, freshHost } from '../../../support/fixtures/facts.js';

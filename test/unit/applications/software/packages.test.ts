@@ -2,7 +2,7 @@
 // @module-tag mvn
 import { rmSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import type { Program } from '../../../../src/applications/model/settings.js';
+import type { Program } from '../../../../src/features/applications/model/settings.js';
 import type { Bundle } from '../../../../src/bundle/obtain.js';
 import { filesIn, Project } from './project.js';
 

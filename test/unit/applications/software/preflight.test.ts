@@ -2,10 +2,10 @@
 // @module-tag linux
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { hostPython, pythonSource } from '../../../../src/applications/checks/python.js';
-import { hostSparkStorage, probeStorage, sharedStorageSource } from '../../../../src/applications/checks/storage.js';
-import { parseHostPython, probePython } from '../../../../src/applications/live/software/host-python.js';
-import type { WheelLock } from '../../../../src/applications/live/software/wheel-lock.js';
+import { hostPython, pythonSource } from '../../../../src/features/applications/checks/python.js';
+import { hostSparkStorage, probeStorage, sharedStorageSource } from '../../../../src/features/applications/checks/storage.js';
+import { parseHostPython, probePython } from '../../../../src/features/applications/live/software/host-python.js';
+import type { WheelLock } from '../../../../src/features/applications/live/software/wheel-lock.js';
 import type { Check } from '../../../../src/model/check.js';
 import { buildCheckEvidence, clusterEvidenceEntry, type EvidenceEntry } from '../../../../src/model/checks/evidence.js';
 import { resolvedCluster } from '../../../support/fixtures/evidence.js';

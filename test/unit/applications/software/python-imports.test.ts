@@ -1,7 +1,7 @@
 // The static scan of Python import statements.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { importsIn } from '../../../../src/applications/live/software/python-imports.js';
+import { importsIn } from '../../../../src/features/applications/live/software/python-imports.js';
 import { fuzzTextParser } from '../../../support/fuzz/fuzz-text.js';
 
 const namesIn = (source: string): readonly string[] => importsIn(source).map(({ level, parts }) => '.'.repeat(level) + parts.join('.'));

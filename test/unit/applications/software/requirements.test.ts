@@ -1,6 +1,6 @@
 // What pip is asked for, from a requirements file or a pyproject.toml.
 import { expect, it } from 'vitest';
-import { readRequirements } from '../../../../src/applications/live/software/requirements.js';
+import { readRequirements } from '../../../../src/features/applications/live/software/requirements.js';
 import { Project, type Files } from './project.js';
 
 /** Reads the first file. */

@@ -2,7 +2,7 @@
 // @module-tag pip3
 import { cpSync, rmSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { readWheelLock } from '../../../../src/applications/live/software/wheel-lock.js';
+import { readWheelLock } from '../../../../src/features/applications/live/software/wheel-lock.js';
 import type { Bundle, ObtainBundleOptions, SoftwareSource } from '../../../../src/bundle/obtain.js';
 import { filesIn, hostsAnswering, Project } from './project.js';
 

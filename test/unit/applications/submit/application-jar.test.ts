@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseJavaClassFile, javaReleaseOf } from '../../../../src/util/class-file.js';
-import { inspectApplicationJar } from '../../../../src/applications/live/submit/application-jar.js';
+import { inspectApplicationJar } from '../../../../src/features/applications/live/submit/application-jar.js';
 import { FUZZ_TIMEOUT_MS } from '../../../support/fuzz/fuzz-limits.js';
 import { fuzzTextParser } from '../../../support/fuzz/fuzz-text.js';
 

@@ -1,7 +1,11 @@
 // The driver command line of a submitted application. Arguments are passed verbatim.
 import { describe, expect, it } from 'vitest';
 import { instancesOf } from '../../../../src/model/queries/instances.js';
-import { sparkDriverCommand, splitJavaOptions, type SubmittedApp } from '../../../../src/applications/flows/submit/driver-command.js';
+import {
+  sparkDriverCommand,
+  splitJavaOptions,
+  type SubmittedApp,
+} from '../../../../src/features/applications/flows/submit/driver-command.js';
 import type { ComponentName } from '../../../../src/model/cluster.js';
 import { JAVA_17, JAVA_8, resolvedFor } from '../../../support/fixtures/cluster.js';
 

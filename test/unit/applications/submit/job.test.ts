@@ -1,10 +1,10 @@
 // What submit decides from its flags, the hosts' Python and the inventory.
 import { describe, expect, it } from 'vitest';
-import { programOf, withFlagNames, type ProgramFlags } from '../../../../src/applications/flows/submit/job.js';
-import { requirePython } from '../../../../src/applications/flows/submit/python.js';
-import { pythonSettings, storageSettings } from '../../../../src/applications/flows/submit/settings.js';
-import { parseHostPython } from '../../../../src/applications/live/software/host-python.js';
-import type { SparkStorage } from '../../../../src/applications/model/settings.js';
+import { programOf, withFlagNames, type ProgramFlags } from '../../../../src/features/applications/flows/submit/job.js';
+import { requirePython } from '../../../../src/features/applications/flows/submit/python.js';
+import { pythonSettings, storageSettings } from '../../../../src/features/applications/flows/submit/settings.js';
+import { parseHostPython } from '../../../../src/features/applications/live/software/host-python.js';
+import type { SparkStorage } from '../../../../src/features/applications/model/settings.js';
 import type { KafkaUser } from '../../../../src/model/cluster.js';
 import { existingSubmitPrincipals, submitCertificateNameOf, submitPrincipalOf } from '../../../../src/model/queries/submit-principals.js';
 import { resolvedFor } from '../../../support/fixtures/cluster.js';

@@ -6,7 +6,7 @@ import {
   chooseDriverHost,
   requireDriverMemory,
   requireJavaVersion,
-} from '../../../../src/applications/flows/submit/placement.js';
+} from '../../../../src/features/applications/flows/submit/placement.js';
 import { OutputTail } from '../../../../src/run/output-tail.js';
 import type { ResolvedCluster } from '../../../../src/model/resolved.js';
 import type { SparkMasterStatus, SparkWorkerInfo } from '../../../../src/model/streaming.js';

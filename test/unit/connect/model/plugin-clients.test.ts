@@ -1,8 +1,8 @@
 // The connections, topics and ACLs that fams-ops derives for a plugin's own Kafka clients and for dead letter topics.
 import { describe, expect, it } from 'vitest';
 import { describeTopicDrift } from '../../../../src/model/queries/topic-drift.js';
-import type { ConnectorConfig } from '../../../../src/connect/model/settings.js';
-import { connectorPrincipals } from '../../../../src/connect/model/principals.js';
+import type { ConnectorConfig } from '../../../../src/features/connect/model/settings.js';
+import { connectorPrincipals } from '../../../../src/features/connect/model/principals.js';
 import { findTopicDeletionBlocker } from '../../../../src/flows/topics/delete.js';
 import type { Cluster, Topic } from '../../../../src/model/cluster.js';
 import {
@@ -16,7 +16,7 @@ import {
   textWith,
 } from '../../../support/connect/connect-inventory.js';
 import { problemsOf } from '../../inventory/read.js';
-import { isSink } from '../../../../src/connect/model/connector-type.js';
+import { isSink } from '../../../../src/features/connect/model/connector-type.js';
 
 const HISTORY = 'schema.history.internal';
 const DEAD_LETTERS = { topics: 'in.orders', 'errors.deadletterqueue.topic.name': 'bad' };

@@ -1,8 +1,8 @@
 // The produce rate of a topic, from two polls of its log end offsets, and which topics are internal.
 import { describe, expect, it } from 'vitest';
 import { internalTopicFilter, produceRateOf } from '../../../../src/flows/web/topics.js';
-import { CONNECT_TOPICS } from '../../../../src/connect/model/names.js';
-import { MIRROR_TOPICS } from '../../../../src/mirror/model/names.js';
+import { CONNECT_TOPICS } from '../../../../src/features/connect/model/names.js';
+import { MIRROR_TOPICS } from '../../../../src/features/mirror/model/names.js';
 import type { ReadResult } from '../../../../src/model/observed.js';
 
 const at = (seconds: number, ...ends: readonly (number | null)[]) => ({

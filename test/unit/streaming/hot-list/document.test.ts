@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { dropStaleHotLists, isNewerHotList, parseCalculatorEpoch, parseHotList } from '../../../../src/streaming/hot-list/document.js';
+import {
+  dropStaleHotLists,
+  isNewerHotList,
+  parseCalculatorEpoch,
+  parseHotList,
+} from '../../../../src/features/streaming/hot-list/document.js';
 import type { HotList } from '../../../../src/model/streaming.js';
 
 const NOW = Date.parse('2026-11-23T10:00:03Z');

@@ -1,6 +1,6 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { resetSnapshotOf, withCountedRanges, type Reset } from '../../../../src/streaming/hot-list/snapshot-text.js';
+import { resetSnapshotOf, withCountedRanges, type Reset } from '../../../../src/features/streaming/hot-list/snapshot-text.js';
 
 const NOW = Date.parse('2027-01-01T12:00:00Z');
 const snapshotOf = (day = '2027-01-01'): Buffer =>

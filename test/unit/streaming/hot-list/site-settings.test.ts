@@ -7,9 +7,9 @@ import { parseInventory } from '../../../../src/inventory/parse.js';
 import type { ResolvedCluster } from '../../../../src/model/resolved.js';
 import { componentSpecs } from '../../../../src/registry/specs.js';
 import { resolveClusterFromInventory } from '../../../../src/run/assumed.js';
-import { hotListChangeNotes } from '../../../../src/streaming/hot-list/change-notes.js';
-import { crawlerSubstrings } from '../../../../src/streaming/hot-list/crawlers.js';
-import { renderRules } from '../../../../src/streaming/hot-list/rules.js';
+import { hotListChangeNotes } from '../../../../src/features/streaming/hot-list/change-notes.js';
+import { crawlerSubstrings } from '../../../../src/features/streaming/hot-list/crawlers.js';
+import { renderRules } from '../../../../src/features/streaming/hot-list/rules.js';
 import { fileOf, freshHost } from '../../../support/fixtures/facts.js';
 
 const HOST = '192.168.1.1';

@@ -1,6 +1,6 @@
 // Detecting whether the brokers still support Kafka 0.8 clients.
 import { afterEach, expect, it } from 'vitest';
-import { probeLegacyClientSupport } from '../../../../src/streaming/live/client-compatibility.js';
+import { probeLegacyClientSupport } from '../../../../src/features/streaming/live/client-compatibility.js';
 import { openTcp } from '../../../../src/hosts/tcp.js';
 import { bytesOf } from '../../wire/fixture.js';
 import { respond, startFakeBroker } from '../../wire/kafka-0.8/fake-broker.js';

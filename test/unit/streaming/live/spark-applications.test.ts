@@ -1,6 +1,6 @@
 // Distinguishing the users' Spark applications from the calculator.
 import { expect, it } from 'vitest';
-import { formatSparkApp, runningSparkApps } from '../../../../src/streaming/spark/live/applications.js';
+import { formatSparkApp, runningSparkApps } from '../../../../src/features/streaming/spark/live/applications.js';
 import type { ChildJvm } from '../../../../src/model/facts.js';
 import type { SparkAppInfo } from '../../../../src/model/streaming.js';
 import { APP, executor, hostOf, masterStatus, STANDBY, streamingCluster } from '../../../support/fixtures/evidence-streaming.js';

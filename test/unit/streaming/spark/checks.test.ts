@@ -1,14 +1,14 @@
 // The Spark checks: masters, workers, cores, applications, executors, JVM options and the shared secret.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { sparkApplication } from '../../../../src/streaming/spark/master/checks/application.js';
-import { sparkCores } from '../../../../src/streaming/spark/master/checks/cores.js';
-import { sparkMaster } from '../../../../src/streaming/spark/master/checks/master.js';
-import { sparkExecutors } from '../../../../src/streaming/spark/worker/checks/executors.js';
-import { sparkJavaOptions } from '../../../../src/streaming/spark/worker/checks/java-options.js';
-import { sparkSecret } from '../../../../src/streaming/spark/worker/checks/secret.js';
-import { sparkWorkers } from '../../../../src/streaming/spark/worker/checks/workers.js';
-import { parseMasterStatus } from '../../../../src/streaming/spark/master-status.js';
+import { sparkApplication } from '../../../../src/features/streaming/spark/master/checks/application.js';
+import { sparkCores } from '../../../../src/features/streaming/spark/master/checks/cores.js';
+import { sparkMaster } from '../../../../src/features/streaming/spark/master/checks/master.js';
+import { sparkExecutors } from '../../../../src/features/streaming/spark/worker/checks/executors.js';
+import { sparkJavaOptions } from '../../../../src/features/streaming/spark/worker/checks/java-options.js';
+import { sparkSecret } from '../../../../src/features/streaming/spark/worker/checks/secret.js';
+import { sparkWorkers } from '../../../../src/features/streaming/spark/worker/checks/workers.js';
+import { parseMasterStatus } from '../../../../src/features/streaming/spark/master-status.js';
 import { JAVA_8 } from '../../../support/fixtures/cluster.js';
 import { read, SOURCES, failedRead } from '../../../support/fixtures/evidence.js';
 import {

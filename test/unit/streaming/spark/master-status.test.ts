@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { parseMasterStatus } from '../../../../src/streaming/spark/master-status.js';
-import { summarizeSparkMasters } from '../../../../src/streaming/spark/live/masters.js';
+import { parseMasterStatus } from '../../../../src/features/streaming/spark/master-status.js';
+import { summarizeSparkMasters } from '../../../../src/features/streaming/spark/live/masters.js';
 
 /** A Spark 1.3.1 master status without the unused fields. */
 const STATUS = {

@@ -1,7 +1,7 @@
 // The environment of the Spark processes.
 import { expect, it } from 'vitest';
 import { hostDirsOf } from '../../../../src/service-files/paths.js';
-import { sparkEnvironment } from '../../../../src/streaming/spark/paths.js';
+import { sparkEnvironment } from '../../../../src/features/streaming/spark/paths.js';
 import type { JavaFacts } from '../../../../src/model/facts.js';
 import { JAVA_17, JAVA_8, resolvedFor } from '../../../support/fixtures/cluster.js';
 

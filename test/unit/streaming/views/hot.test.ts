@@ -1,6 +1,6 @@
 // Output of `hot`.
 import { describe, expect, it } from 'vitest';
-import { formatHotList } from '../../../../src/streaming/views/hot.js';
+import { formatHotList } from '../../../../src/features/streaming/views/hot.js';
 
 const page = (rank: number, name: string, popularity: number) => ({
   rank,

@@ -4,7 +4,7 @@ import { get, request, type IncomingHttpHeaders, type IncomingMessage } from 'no
 import { connect } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
-import { HotListHistory } from '../../../../src/streaming/flows/hot/trend.js';
+import { HotListHistory } from '../../../../src/features/streaming/flows/hot/trend.js';
 import { EMPTY_DASHBOARD_SECTION, type DashboardOverview } from '../../../../src/flows/web/overview.js';
 import type { DashboardEvents, DashboardState, DashboardEventMessage } from '../../../../src/views/web/events.js';
 import { openDashboard, type RunningDashboard } from '../../../../src/views/web/dashboard.js';

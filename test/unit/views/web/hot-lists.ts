@@ -1,5 +1,5 @@
 // Hot list fixtures for the dashboard tests.
-import type { HotListResult } from '../../../../src/streaming/flows/hot/reader.js';
+import type { HotListResult } from '../../../../src/features/streaming/flows/hot/reader.js';
 
 export const BEGIN = Date.parse('2026-11-23T10:00:00Z');
 

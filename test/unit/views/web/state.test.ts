@@ -1,7 +1,7 @@
 // Conversion of an overview to the state that the dashboard receives.
 import { describe, expect, it } from 'vitest';
 import { ops, remedy } from '../../../../src/model/checks/remedy.js';
-import { HotListHistory } from '../../../../src/streaming/flows/hot/trend.js';
+import { HotListHistory } from '../../../../src/features/streaming/flows/hot/trend.js';
 import { toHotListView, toHealthView } from '../../../../src/views/web/state.js';
 import { toHostsView } from '../../../../src/views/web/tables.js';
 import { report } from '../verify-outcomes.js';

@@ -4,7 +4,7 @@ import type { HealthOverview } from '../../../../src/flows/web/overview.js';
 import { toGroupsView, toHostsView, toTopicsView } from '../../../../src/views/web/tables.js';
 import { report } from '../verify-outcomes.js';
 import { groupNamed, healthOverview, topicNamed } from './overviews.js';
-import { toConnectorsView } from '../../../../src/connect/views/dashboard.js';
+import { toConnectorsView } from '../../../../src/features/connect/views/dashboard.js';
 
 describe('hosts', () => {
   it('show the services of an unreachable host as unknown, even without a finding for them', () => {

@@ -7,12 +7,12 @@ import { kafkaUsers } from '../../../../../src/kafka/kraft/checks/users.js';
 import { usersAndAclsSource as usersSource } from '../../../../../src/kafka/live/sources.js';
 import { clusterEvidenceEntry, buildCheckEvidence } from '../../../../../src/model/checks/evidence.js';
 import type { ClientAccessMode, KafkaUser } from '../../../../../src/model/cluster.js';
-import type { MirrorRecord } from '../../../../../src/mirror/model/state.js';
+import type { MirrorRecord } from '../../../../../src/features/mirror/model/state.js';
 import type { ReadResult } from '../../../../../src/model/observed.js';
 import type { Acl, ClientQuota, ManagedAcl, ScramCredential, CredentialsAndAcls } from '../../../../../src/model/acls.js';
 import { evaluateChecks } from '../../../../../src/verify/judge.js';
 import { clusterFor } from '../../../../support/fixtures/facts.js';
-import { mirrorResourcesOf } from '../../../../../src/mirror/model/claims.js';
+import { mirrorResourcesOf } from '../../../../../src/features/mirror/model/claims.js';
 import { suppliedPasswordsSource } from '../../../../../src/kafka/kraft/security/live/supplied-passwords.js';
 import { lostPasswordsSource, NO_LOST_PASSWORDS } from '../../../../../src/kafka/kraft/security/live/lost-passwords.js';
 

@@ -2,10 +2,10 @@
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { toPageViewLines } from '../../../../../src/streaming/flows/feed/events.js';
-import { detectInputFormat } from '../../../../../src/streaming/flows/feed/format.js';
-import { normalizeNewlines, chunkAtLineEnds } from '../../../../../src/streaming/flows/feed/lines.js';
-import { decodeToUtf8 } from '../../../../../src/streaming/flows/feed/decode.js';
+import { toPageViewLines } from '../../../../../src/features/streaming/flows/feed/events.js';
+import { detectInputFormat } from '../../../../../src/features/streaming/flows/feed/format.js';
+import { normalizeNewlines, chunkAtLineEnds } from '../../../../../src/features/streaming/flows/feed/lines.js';
+import { decodeToUtf8 } from '../../../../../src/features/streaming/flows/feed/decode.js';
 
 async function* inChunks(file: Uint8Array, size: number): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < file.length; at += size) yield await Promise.resolve(file.subarray(at, at + size));

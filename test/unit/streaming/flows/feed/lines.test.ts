@@ -1,7 +1,7 @@
 // Line splitting and rate limiting for the producer's input, and parsing of its summary line.
 import { describe, expect, it, vi } from 'vitest';
-import { parseProducerSummary } from '../../../../../src/streaming/flows/feed/summary.js';
-import { limitLineRate, normalizeNewlines, chunkAtLineEnds } from '../../../../../src/streaming/flows/feed/lines.js';
+import { parseProducerSummary } from '../../../../../src/features/streaming/flows/feed/summary.js';
+import { limitLineRate, normalizeNewlines, chunkAtLineEnds } from '../../../../../src/features/streaming/flows/feed/lines.js';
 
 async function* source(chunks: readonly string[], failure?: Error): AsyncGenerator<Uint8Array> {
   for (const piece of chunks) yield await Promise.resolve(Buffer.from(piece));

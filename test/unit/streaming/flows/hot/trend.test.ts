@@ -5,7 +5,7 @@ import {
   TREND_CHART_WINDOW_MS,
   TREND_CHART_STEP_MS,
   type HotListTrend,
-} from '../../../../../src/streaming/flows/hot/trend.js';
+} from '../../../../../src/features/streaming/flows/hot/trend.js';
 import { BEGIN, listAt } from '../../../views/web/hot-lists.js';
 
 /** Adds a hot list every two seconds and returns the last trend. */

@@ -6,7 +6,7 @@ import java.util.Locale;
 final class Hold extends Exception {
   private static final long serialVersionUID = 1;
 
-  /** The names are part of the state file; see src/applications/model/state.ts. */
+  /** The names are part of the state file; see src/features/applications/model/state.ts. */
   enum Cause {
     /** Kafka or the storage does not respond. */
     UNAVAILABLE,

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** The arguments of `java` for a plain JVM program. `-jar` ignores the class path, so the manifest of the {@link JavaAgent} has it. */
 final class JavaCommand {
-  /** The Kafka clients of both generations, and their logging. See src/applications/live/software/kafka-client.ts. */
+  /** The Kafka clients of both generations, and their logging. See src/features/applications/live/software/kafka-client.ts. */
   private static final Pattern CLIENT_JARS = Pattern.compile("(kafka-clients|kafka_2.10|zkclient|zookeeper|scala-library|metrics-core|lz4|snappy-java|zstd-jni|reload4j)-.*");
   private static final Pattern LOGGING_JARS = Pattern.compile("(slf4j-(api|log4j12)|log4j)-.*");
 

@@ -26,7 +26,7 @@ public final class WorkDirectory {
 
   private WorkDirectory() {}
 
-  /** The work directory is beside Spark's local one; see src/streaming/spark/worker/spec.ts. */
+  /** The work directory is beside Spark's local one; see src/features/streaming/spark/worker/spec.ts. */
   public static void startCleanup() {
     String local = System.getenv("SPARK_LOCAL_DIRS");
     if (local == null || "false".equals(System.getProperty("spark.worker.cleanup.enabled"))) return;

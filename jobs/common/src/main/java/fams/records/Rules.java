@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The formats and the rules for pages, from the JSON that fams-ops renders (src/streaming/hot-list/rules.ts). Immutable. */
+/** The formats and the rules for pages, from the JSON that fams-ops renders (src/features/streaming/hot-list/rules.ts). Immutable. */
 public final class Rules {
   /** The article's format, and every page. */
   public static final Rules DEFAULT = ofFormat("article");

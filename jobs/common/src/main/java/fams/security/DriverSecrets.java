@@ -12,7 +12,7 @@ import scala.collection.mutable.HashMap;
 
 /** The secrets of the application whose driver runs in this JVM. */
 public final class DriverSecrets {
-  /** Each such variable is KEY=VALUE; see src/applications/flows/submit/driver-command.ts. */
+  /** Each such variable is KEY=VALUE; see src/features/applications/flows/submit/driver-command.ts. */
   private static final String SUBMITTED_PREFIX = "FAMS_OPS_SECRET_PROPERTY_";
   /** By the name of the variable or the Spark property. */
   private static final Map<String, String> VALUES = new ConcurrentHashMap<>();

@@ -17,7 +17,7 @@ import org.apache.hadoop.util.Progressable;
 
 /** Hadoop's `file:` file system with the check of {@link SharedPaths}. Its working directory is that of `spark.storage`, if there is one. */
 public final class GuardedLocalFileSystem extends LocalFileSystem {
-  /** Must match src/applications/model/storage-properties.ts. */
+  /** Must match src/features/applications/model/storage-properties.ts. */
   public static final String STORAGE_KEY = "fams.storage.url";
   private static final String SYNC_KEY = "fams.storage.sync";
 

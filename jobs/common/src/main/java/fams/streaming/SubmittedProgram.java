@@ -54,7 +54,7 @@ public final class SubmittedProgram {
     }
   }
 
-  /** Any user of the host can read a command line. Each variable is KEY=VALUE; see src/applications/flows/submit/driver-command.ts. */
+  /** Any user of the host can read a command line. Each variable is KEY=VALUE; see src/features/applications/flows/submit/driver-command.ts. */
   private static void setSecretProperties() {
     System.getenv().forEach((name, text) -> {
       if (name.startsWith("FAMS_OPS_SECRET_PROPERTY_")) System.setProperty(text.split("=", 2)[0], text.split("=", 2)[1]);

@@ -163,7 +163,7 @@ final class TaskActivity {
     minuteStart = now();
   }
 
-  /** The JSON that src/connect/live/responses.ts parses. */
+  /** The JSON that src/features/connect/live/responses.ts parses. */
   synchronized Map<String, Object> report(Id id) {
     long now = now();
     Map<String, Object> report = new LinkedHashMap<>();

@@ -11,7 +11,7 @@ import org.apache.zookeeper.ZooKeeper;
 /** A znode names the host of the application. Kafka 0.8 cannot reject a client, so a host that is cut off stops by itself. */
 final class ZnodeAssignment implements Assignment {
   private static final int TIMEOUT_MS = 5000;
-  /** See FENCING_MS in src/applications/flows/executors.ts. */
+  /** See FENCING_MS in src/features/applications/flows/executors.ts. */
   private static final long LEASE_MS = 15_000;
   private final String servers;
   private final String path;

@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Changes the checkpoints of the structured queries before the application starts. src/applications/model/changes.ts describes the request.
+ * Changes the checkpoints of the structured queries before the application starts. src/features/applications/model/changes.ts describes the request.
  * A change is complete once the record has its id, and can be repeated until then.
  */
 final class CheckpointChanges {
@@ -163,7 +163,7 @@ final class CheckpointChanges {
     return query.id().equals(record.getProperty(QueryRecords.prefixOf(place) + QueryRecords.ID));
   }
 
-  /** Must match `translateOffsets` in src/applications/model/changes.ts. */
+  /** Must match `translateOffsets` in src/features/applications/model/changes.ts. */
   static boolean translate(ObjectNode position, String topic, JsonNode partitions) {
     if (!position.has(topic)) return true;
     ObjectNode translated = position.objectNode();

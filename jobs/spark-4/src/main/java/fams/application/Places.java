@@ -11,7 +11,7 @@ import org.apache.hadoop.fs.Path;
 /**
  * A place names the directory of a query's checkpoint in a way that holds on another host or cluster. It ends with a slash, and is `/PATH/`
  * within FAMS_OPS_CHECKPOINT, `code:/PATH/` beside the program, `work:/PATH/` for a relative path, or else a URL. A location is an absolute
- * path or a URL. Must match src/applications/model/places.ts.
+ * path or a URL. Must match src/features/applications/model/places.ts.
  */
 final class Places {
   private static final String FILE = "file:";

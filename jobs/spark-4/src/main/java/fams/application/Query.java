@@ -93,7 +93,7 @@ final class Query {
     return execution.name() != null ? execution.name() : !place.startsWith("/") || place.equals("/") ? "query" : place.substring(1, place.length() - 1);
   }
 
-  /** The names are part of the record; see src/applications/model/queries.ts. */
+  /** The names are part of the record; see src/features/applications/model/queries.ts. */
   String sinkKind() {
     String name = execution.sink().getClass().getName().toLowerCase(Locale.ROOT);
     return execution.sink() instanceof FileStreamSink ? "files" : Stream.of("kafka", "delta", "iceberg", "foreach").filter(name::contains).findFirst().orElse("other");

@@ -22,7 +22,7 @@ final class QueryCheckpoint {
   private static final String METADATA = "metadata";
   private static final List<String> DIRECTORIES = List.of("commits", "offsets", "sources", "state");
   private static final Pattern SPARK_FILE = Pattern.compile("(commits|offsets)/\\.*\\d[^/]*|sources/.+|state/\\d+/.+");
-  /** Batch N writes version N + 1 of each state store. Must match src/applications/model/query-files.ts. */
+  /** Batch N writes version N + 1 of each state store. Must match src/features/applications/model/query-files.ts. */
   private static final Pattern STATE_VERSION = Pattern.compile("state/.*/(\\d+)(?:_[\\w-]+)?\\.(?:delta|snapshot|changelog|zip)(?:\\.crc)?");
   private static final Pattern BATCH_FILE = Pattern.compile("(?:offsets|state/.*/_metadata/v2)/(\\d+)");
   final String location;

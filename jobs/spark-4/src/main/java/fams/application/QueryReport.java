@@ -11,7 +11,7 @@ import java.util.Properties;
 
 /**
  * The file run/app-NAME.queries, from which fams-ops knows the queries of a stopped application and a checkpoint on S3. It also has the last
- * batch of each query id, which shows an older copy of a checkpoint whatever its sources are. See src/applications/model/queries.ts.
+ * batch of each query id, which shows an older copy of a checkpoint whatever its sources are. See src/features/applications/model/queries.ts.
  */
 final class QueryReport {
   private static final int MAX_IDS = 200;

@@ -8,7 +8,7 @@ import org.apache.kafka.connect.source.SourceRecord;
 
 /**
  * The last copied record of one partition, and the incidents after which the two logs may differ. MirrorMaker 2 passes over those without
- * a trace. Both are stored in the source offset, which is committed together with the records; src/mirror/model/positions.ts reads it.
+ * a trace. Both are stored in the source offset, which is committed together with the records; src/features/mirror/model/positions.ts reads it.
  */
 final class Position {
   static final long NO_JUMP = -1;

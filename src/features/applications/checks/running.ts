@@ -1,0 +1,192 @@
+import type { Check, Finding } from '../../../model/check.js';
+import { changes, check, conditional, crit, facts, ok, ops, remedy, restartRemedy, warn } from '../../../model/checks/check.js';
+import type { Cluster } from '../../../model/cluster.js';
+import type { HostFacts, ServiceFacts } from '../../../model/facts.js';
+import { ANY_APPLICATION } from '../../../model/queries/applications.js';
+import { ageByHostClockMs } from '../../streaming/index.js';
+import { formatSecondsOrMinutes } from '../../../model/queries/transactions.js';
+import { formatList, pluralize } from '../../../util/text.js';
+import { checkpointRemedy, deletedRecordsRemedy, failingBatchRemedy, REASSIGN_REMEDY } from '../model/remedies.js';
+import type { ApplicationState, QueryState } from '../model/state.js';
+import { deployedApplicationsOf, type DeployedApplication } from '../plan/deployed.js';
+import { findAwaitingLaunch } from './awaiting-launch.js';
+import { isTemporary } from '../model/places.js';
+import { judgeSchedule } from './schedule.js';
+import { mayFinish } from '../model/settings.js';
+
+const STATE_LIMITS = { crashLoopRestarts: 3, steadySeconds: 120, silentSeconds: 60, overdueSeconds: 60 };
+const PROGRESS_LIMITS = { critSeconds: 120 };
+
+type Observed = DeployedApplication & { readonly host: HostFacts; readonly service: ServiceFacts; readonly target: string };
+
+const observed = (deployed: readonly DeployedApplication[]): readonly Observed[] =>
+  deployed.flatMap(({ host, service, ...rest }) =>
+    host === undefined || service === undefined
+      ? []
+      : [{ ...rest, host, service, target: `${host.host}/${rest.placed.instance.component}` }],
+  );
+
+const applicationState = check({
+  id: 'application.state',
+  title: 'Applications are running',
+  of: ANY_APPLICATION,
+  needs: { facts },
+  limits: STATE_LIMITS,
+  transient: true,
+  explain:
+    'Checks that each application of the inventory is running or has finished. It is critical if the application is in a crash loop ' +
+    '(crashLoopRestarts restarts, and up for less than steadySeconds), has not reported its state for silentSeconds, or is held back ' +
+    'because its checkpoint is missing or does not fit the cluster. It warns if an update has failed, so that an earlier version runs, ' +
+    'and if a failover or a restore has left the application to "fams-ops launch". On a standby, and before the first launch of a new ' +
+    'cluster, the check is skipped. With every, a failed run is critical. A run that is overdueSeconds late is a warning, and critical ' +
+    'after another interval.',
+  judge: ({ facts }, resolved, placed, limits) => {
+    const awaiting = findAwaitingLaunch(resolved, facts);
+    if (placed.length === 0) return awaiting;
+    return observed(deployedApplicationsOf({ ...resolved, placed }, facts)).map((one) => {
+      const finding = judgeService(one, limits) ?? judgeProcess(one, limits);
+      return finding.status === 'crit' ? finding : (awaiting.find(({ target }) => target === one.target) ?? finding);
+    });
+  },
+});
+
+/** The message of application.state for a crash loop; null without one. */
+export function crashLoopOf(deployed: DeployedApplication, { thresholds }: Cluster): string | null {
+  const [finding] = observed([deployed]).map((one) => judgeService(one, { ...STATE_LIMITS, ...thresholds[applicationState.id] }));
+  return finding?.value === 'crashing' ? finding.message : null;
+}
+
+/** Null if a process is running steadily. */
+function judgeService(one: Observed, limits: typeof STATE_LIMITS): Finding | null {
+  const { application, placed, host, service, target, activeElsewhere, state } = one;
+  const { component } = placed.instance;
+  if (service.isFinished === true)
+    return mayFinish(application)
+      ? ok(target, 'finished', 'has finished with exit code 0')
+      : warn(target, 'finished', 'has finished, and does not run again', remedy`Run ${ops.launch}.`);
+  if (activeElsewhere.length > 0 && state?.state !== 'running') {
+    const fix = remedy`To keep it there, set its host in the inventory. Either way, run ${ops.launch}.`;
+    return warn(target, 'elsewhere', `runs on ${formatList(activeElsewhere)} instead`, fix);
+  }
+  if (service.state === 'absent' && application.host !== host.host) {
+    const fix = remedy`If that host is lost, move the application here with ${conditional(changes('fams-ops launch --without', application.host))}.`;
+    return crit(target, 'absent', `belongs on ${application.host}, which cannot be reached`, fix);
+  }
+  if (service.state === 'absent') return warn(target, 'absent', 'is not installed', remedy`Run ${ops.launch}.`);
+  if (service.stoppedOnPurpose === true) return ok(target, 'stopped', 'was stopped intentionally');
+  if (service.state === 'stopped') return crit(target, 'stopped', 'is not running', remedy`Start it with ${ops.start(component)}.`);
+  const uptimeMs = service.startedAt === null ? 0 : ageByHostClockMs(service.startedAt, host);
+  const isLooping = service.restarts >= limits.crashLoopRestarts && uptimeMs < limits.steadySeconds * 1000 && !hasCommitted(state);
+  const cause = service.lastExit ?? service.failure ?? 'its supervisor is about to start it';
+  const general = remedy`Check ${ops.logs(component)}, fix the cause, then run ${conditional(ops.launch)}.`;
+  const skip = failingBatchRemedy(
+    application.name,
+    one.queries.filter(({ isUnused }) => !isUnused),
+  );
+  const fix = deletedRecordsRemedy(application.name, cause) ?? (skip === null ? general : remedy`${general} ${skip}`);
+  if (state?.state === 'held') return null;
+  if (one.schedule !== null && state !== null) return null;
+  if (isLooping || service.state === 'failed' || service.isRetrying === true)
+    return crit(target, 'crashing', `keeps crashing (${pluralize(service.restarts, 'restart')}): ${cause}`, fix);
+  return service.state === 'running' ? null : warn(target, 'starting', `is not running yet: ${cause}`, fix);
+}
+
+/** An application that commits batches between its crashes works, however badly; host.service reports the crashes. */
+const hasCommitted = (state: ApplicationState | null): boolean =>
+  state?.queries.some(({ committedAt }) => committedAt !== undefined) === true;
+
+function judgeProcess(
+  { application, placed, host, service, target, state, schedule, rejection }: Observed,
+  limits: typeof STATE_LIMITS,
+): Finding {
+  const { component } = placed.instance;
+  const logs = remedy`Check ${ops.logs(component)}.`;
+  const silentMs = ageByHostClockMs(state?.at ?? service.startedAt ?? new Date(host.clockMs).toISOString(), host);
+  if (silentMs > limits.silentSeconds * 1000)
+    return crit(
+      target,
+      'silent',
+      `has not reported its state for ${formatSecondsOrMinutes(silentMs)}`,
+      restartRemedy(component, host.host),
+    );
+  if (state?.state === 'held') {
+    const fixes = { checkpoint: checkpointRemedy(application.name, state), unassigned: REASSIGN_REMEDY, unavailable: logs };
+    return crit(target, 'held', `is held back, because ${state.reason ?? ''}`, fixes[state.cause ?? 'unavailable']);
+  }
+  const scheduled =
+    schedule && judgeSchedule(schedule, { target, component, host, isWaiting: state?.state === 'waiting' }, limits.overdueSeconds);
+  if (scheduled !== null && (scheduled.status !== 'ok' || rejection === null)) return scheduled;
+  if (rejection !== null) {
+    const fix = remedy`Fix or revert the update, then run ${conditional(ops.launch)}.`;
+    return warn(target, 'rolled-back', `runs an earlier version, because the last update has failed: ${rejection.summary}`, fix);
+  }
+  if (state?.state !== 'running') return warn(target, state?.state ?? 'starting', `is ${state?.state ?? 'starting'}`, logs);
+  return state.reason === undefined
+    ? ok(target, 'running', 'is running')
+    : warn(target, 'running', `is running, but ${state.reason}`, logs);
+}
+
+const UNUSED_CHECKPOINT_REMEDY = remedy`If a query should, correct its checkpointLocation and run ${conditional(ops.launch)}. Otherwise delete the files of that query, unless another application has taken them over.`;
+
+const applicationProgress = check({
+  id: 'application.progress',
+  title: 'Streaming queries make progress',
+  of: ANY_APPLICATION,
+  needs: { facts },
+  limits: PROGRESS_LIMITS,
+  explain:
+    'Checks the structured streaming queries of each application. It is critical if records have been waiting for critSeconds, on top ' +
+    'of the trigger interval, any maxTriggerDelay and twice the last batch time, without a batch being committed. It warns of a query without the option ' +
+    'checkpointLocation, which starts over at every restart, of a checkpoint in a temporary directory, and of state that no query uses any more. ' +
+    'A DStream or a plain program has no such query; kafka.lag covers its ' +
+    'consumer group.',
+  judge: ({ facts }, resolved, placed, limits) =>
+    observed(deployedApplicationsOf({ ...resolved, placed }, facts)).map((one) => {
+      const findings = (one.state?.queries ?? []).map((query) => judgeQuery(query, one, limits));
+      const problem = findings.find(({ status }) => status === 'crit') ?? findings.find(({ status }) => status === 'warn');
+      const unused = one.state?.state === 'running' ? one.state.unusedCheckpoint : undefined;
+      if (unused !== undefined && problem?.status !== 'crit')
+        return warn(one.target, null, `no query uses the state in ${unused} any more`, UNUSED_CHECKPOINT_REMEDY);
+      if (findings.length === 0) return ok(one.target, null, 'no structured query is running');
+      return problem ?? ok(one.target, findings[0]?.value ?? null, findings.map(({ message }) => message).join('; '));
+    }),
+});
+
+function judgeQuery(query: QueryState, { application, placed, paths, host, target }: Observed, limits: typeof PROGRESS_LIMITS): Finding {
+  const { name, batchId, intervalMs, maxDelayMs = 0, batchMs = 0, lag = null, waitingSince } = query;
+  const waitingMs = waitingSince === undefined ? 0 : ageByHostClockMs(waitingSince, host);
+  const records = lag === null ? 'records' : pluralize(lag, 'record');
+  if (waitingMs > limits.critSeconds * 1000 + intervalMs + maxDelayMs + 2 * batchMs) {
+    const message = `${name} has committed no batch for ${formatSecondsOrMinutes(waitingMs)}, with ${records} waiting`;
+    return crit(target, lag, message, restartRemedy(placed.instance.component, host.host));
+  }
+  if (query.skipped !== undefined) {
+    const fix = remedy`Raise the retention of its input, or remove the option failOnDataLoss=false. This warning ends with ${conditional(ops.restart(placed.instance.component))}.`;
+    return warn(
+      target,
+      lag,
+      `${name} has skipped up to ${pluralize(query.skipped, 'record')} that Kafka deleted while it was stopped`,
+      fix,
+    );
+  }
+  if (query.hasTemporaryCheckpoint === true) {
+    const fix = remedy`Set its option checkpointLocation to FAMS_OPS_CHECKPOINT, or to a directory in it, then run ${conditional(ops.launch)}.`;
+    return warn(target, lag, `${name} has a temporary checkpoint, so it loses its position at every restart`, fix);
+  }
+  if (query.checkpoint !== undefined && isTemporary(query.checkpoint, paths)) {
+    const fix = remedy`While ${application.name} is stopped, move that directory into ${paths.localCheckpoint}, set the option checkpointLocation to its new path in FAMS_OPS_CHECKPOINT, then run ${conditional(ops.launch)}.`;
+    return warn(
+      target,
+      lag,
+      `${name} has its checkpoint in ${query.checkpoint}, a temporary directory that a reboot or a cleanup empties`,
+      fix,
+    );
+  }
+  return ok(
+    target,
+    lag,
+    `${name} ${batchId < 0 ? 'has had no batch yet' : `has committed batch ${batchId}`}${lag === null ? '' : `, lag ${lag}`}`,
+  );
+}
+
+export const applicationChecks: readonly Check[] = [applicationState, applicationProgress];

@@ -1,0 +1,29 @@
+// The part of application.state for an application with `every`.
+import type { Finding } from '../../../model/check.js';
+import { conditional, crit, ok, ops, remedy, warn } from '../../../model/checks/check.js';
+import type { ComponentName } from '../../../model/cluster.js';
+import type { HostFacts } from '../../../model/facts.js';
+import { formatSecondsOrMinutes } from '../../../model/queries/transactions.js';
+import { ageByHostClockMs } from '../../streaming/index.js';
+import type { ScheduleState } from '../model/state.js';
+
+interface Subject {
+  readonly target: string;
+  readonly component: ComponentName;
+  readonly host: HostFacts;
+  readonly isWaiting: boolean;
+}
+
+export function judgeSchedule({ failure, nextAt, startedAt, everyMs }: ScheduleState, subject: Subject, overdueSeconds: number): Finding {
+  const { target, component, host, isWaiting } = subject;
+  const next = isWaiting ? `the next run starts at ${nextAt}` : `a run has started at ${startedAt ?? nextAt}`;
+  if (failure !== undefined) {
+    const fix = remedy`Check ${ops.logs(component)}, and fix the cause. ${conditional(ops.launch)} runs it again at once.`;
+    return crit(target, 'run-failed', `its last run has failed: ${failure}; ${next}`, fix);
+  }
+  const lateMs = ageByHostClockMs(nextAt, host);
+  if (lateMs <= overdueSeconds * 1000) return ok(target, isWaiting ? 'waiting' : 'running', next);
+  const message = `its next run is ${formatSecondsOrMinutes(lateMs)} overdue${isWaiting ? '' : `, because the one of ${startedAt ?? ''} has not ended`}`;
+  const fix = remedy`Check ${ops.logs(component)}. If it hangs, run ${conditional(ops.restart(component))}. Otherwise raise every, or remove it for a program that never ends.`;
+  return (lateMs > everyMs + overdueSeconds * 1000 ? crit : warn)(target, 'overdue', message, fix);
+}

@@ -1,0 +1,270 @@
+// The applications' part in `failover`.
+// Invariant: on the new primary, a query continues with the old primary's state at its first unread record, or is held, or the plan says so.
+import { randomUUID } from 'node:crypto';
+import type { StreamedFile } from '../../backup/model/checkpoints.js';
+import { AppError } from '../../../errors/app-error.js';
+import type { ApplicationHandover, CarriedApplication, FailoverParticipant } from '../../mirror/flows/failover/participant.js';
+import type { Translation } from '../../mirror/live/translate.js';
+import { offsetOf, partitionsOf, type MirrorTopic, type Pair } from '../../mirror/model/member.js';
+import type { GroupWithOffsets } from '../../../model/observed.js';
+import { sumOf } from '../../../util/collections.js';
+import { formatList, pluralize } from '../../../util/text.js';
+import { afterMoves, type Install } from '../model/changes.js';
+import { installOf, type ApplicationCheckpoint, type CheckpointDescription, type StoredCheckpoint } from '../model/checkpoint.js';
+import {
+  batchIdWarnings,
+  EARLIER_LAUNCHER,
+  ONLY_STRUCTURED_QUERIES,
+  setPositionHint,
+  sinksOf,
+  startOverHint,
+} from '../model/consequences.js';
+import { inBucketOf, isInReach, isOnDisk } from '../model/places.js';
+import { isMirrored, movesOf, positionsOf } from './failover/positions.js';
+
+interface Handover extends Pair {
+  readonly topics: readonly MirrorTopic[];
+}
+
+/** A checkpoint that cannot follow never stops a failover. */
+function reasonOf(error: unknown): string {
+  if (!(error instanceof AppError) || error.code === 'INTERRUPTED') throw error;
+  return error.message.replace(/\.$/, '');
+}
+
+const READS_ABORTED =
+  'Give its Kafka sources the option kafka.isolation.level=read_committed before you launch it. Without that, it reads a record twice if the mirror had to repeat its copy.';
+
+/** On the old primary, the same command would delete the only copy of the state. */
+const startOverAfterFailover = (name: string, inventory: string): string =>
+  `To start over without its state, run "fams-ops applications reset ${name} -i ${inventory}" after the failover.`;
+
+/** The steps for one application. */
+class Carrier {
+  readonly problems: string[] = [];
+  private readonly name: string;
+  private readonly source: ApplicationCheckpoint | undefined;
+  private readonly target: ApplicationCheckpoint | undefined;
+  private readonly handover: Handover;
+  private warnings: string[] = [];
+  /** On the old primary, and after `copy` on the new one; null if it is not carried. */
+  private checkpoint: CheckpointDescription | null = null;
+  /** Whether the application may have worked on the old primary, which outdates an earlier checkpoint on the new one. */
+  private mayHaveRun = true;
+  /** Whether the new primary has the only current checkpoint, as in the failback after one has stayed behind. */
+  private keepsOwn = false;
+  private install: Install | null = null;
+  private positions: readonly GroupWithOffsets[] = [];
+
+  constructor(name: string, sources: readonly ApplicationCheckpoint[], targets: readonly ApplicationCheckpoint[], handover: Handover) {
+    this.name = name;
+    this.source = sources.find((one) => one.name === name);
+    this.target = targets.find((one) => one.name === name);
+    this.handover = handover;
+  }
+
+  get report(): CarriedApplication {
+    const { member } = this.handover.primary;
+    const running = `It is still running on ${member.name}. Run "fams-ops stop ${this.name} -i ${member.cluster.file}".`;
+    return {
+      name: this.name,
+      isCarried: this.checkpoint !== null,
+      warnings: [...(this.source?.isWorking === true ? [running] : []), ...this.warnings],
+    };
+  }
+
+  async plan(): Promise<void> {
+    const obstacle = await this.inspect().catch(reasonOf);
+    if (obstacle !== null) this.giveUp(obstacle);
+  }
+
+  async copy(): Promise<readonly GroupWithOffsets[]> {
+    const { source, target, checkpoint } = this;
+    if (this.keepsOwn) return [];
+    await this.attempt(async () => {
+      // An aborted failover leaves its copy, which a reset on the old primary has outdated too.
+      if (this.mayHaveRun || (await target?.next.read())?.install) await target?.markOutdated();
+      if (source === undefined || target === undefined || checkpoint === null) return;
+      this.checkpoint = await target.next.stage(checkpoint, async function* (): AsyncGenerator<StreamedFile> {
+        for await (const { content, ...file } of source.current.copy(checkpoint, () => false).files)
+          if (content !== null) yield { ...file, content };
+      });
+      this.install = installOf(this.checkpoint, {
+        id: randomUUID(),
+        chosen: await target.next.chosen(),
+        origin: `from ${this.handover.primary.member.name}`,
+      });
+      this.positions = positionsOf(this.name, this.checkpoint, this.handover.topics);
+    });
+    return this.positions;
+  }
+
+  async setPositions(all: readonly Translation[]): Promise<void> {
+    const { target, checkpoint, install, handover } = this;
+    if (target === undefined || install === null || checkpoint === null) return;
+    const translations = all.filter(({ group }) => this.positions.includes(group));
+    const missing = sumOf(translations, (one) => one.missing);
+    const reread = sumOf(translations, (one) => one.reread);
+    if (missing > 0) this.warnings.push(`It misses ${pluralize(missing, 'unread record')} that ${handover.standby.member.name} lacks.`);
+    if (reread > 0)
+      this.warnings.push(
+        `The two logs differ after its position, as after compaction, so it gets up to ${pluralize(reread, 'record')} more.`,
+      );
+    await this.attempt(() =>
+      target.next.request(handover.standby.member.clusterId, [install, ...checkpoint.moves, ...movesOf(translations, handover)]),
+    );
+  }
+
+  /** The next failover marks the copy too, so a failure here leaves nothing to do. */
+  async finish(): Promise<void> {
+    if (this.checkpoint !== null) await this.source?.markOutdated().catch(reasonOf);
+  }
+
+  /** @returns why the state cannot follow; null if it does, or if there is none */
+  private async inspect(): Promise<string | null> {
+    const stored = await this.source?.current.read();
+    if (this.source?.mayHaveQueries === true && stored?.isOfEarlierLauncher === true && stored.queries.length === 0)
+      return EARLIER_LAUNCHER;
+    this.mayHaveRun = stored?.hasRun === true;
+    if (stored === undefined || (!stored.hasRun && (stored.isOutdated || stored.queries.length === 0))) return null;
+    const own = stored.isOutdated ? await this.target?.current.read() : undefined;
+    this.keepsOwn = own !== undefined && !own.isOutdated && own.queries.length > 0;
+    if (this.keepsOwn) {
+      const { primary, standby } = this.handover;
+      this.warnings = [
+        `It has no current checkpoint on ${primary.member.name}, and continues from the one on ${standby.member.name}. Any output since then repeats.`,
+      ];
+      return null;
+    }
+    this.warnings = await this.warningsFor(stored);
+    this.checkpoint = { ...stored, queries: stored.queries.map((query) => ({ ...query, location: this.sourceOf(query.location) })) };
+    return this.obstacleTo(stored);
+  }
+
+  /** Where the new primary's launcher will find a query's files. No host has the credentials of two buckets. */
+  private sourceOf(location: string): string {
+    const site = this.target?.next;
+    if (site === undefined || isOnDisk(location) || isOnDisk(site.location)) return location;
+    const copy = inBucketOf(site.location, location);
+    if (copy !== location || site.endpoint !== this.source?.current.endpoint)
+      this.warnings.push(
+        `The two clusters have different S3 storage, so it is held until you have mirrored ${location} to ${copy} at ${site.endpoint ?? ''}. Do that before you launch it.`,
+      );
+    return copy;
+  }
+
+  private async attempt(step: () => Promise<void>): Promise<void> {
+    await step().catch((error: unknown) => {
+      const reason = reasonOf(error);
+      if (this.checkpoint === null) return;
+      this.giveUp(reason);
+      this.problems.push(
+        `The checkpoint of application ${this.name} has stayed behind. To keep its state, fix the cause, fail back without launching it, and fail over again.`,
+      );
+    });
+  }
+
+  private giveUp(reason: string): void {
+    this.checkpoint = null;
+    this.warnings = [
+      `Its state stays on ${this.handover.primary.member.name}: ${reason}.`,
+      ...(this.target ? [startOverAfterFailover(this.name, this.handover.standby.member.cluster.file)] : []),
+    ];
+  }
+
+  private async obstacleTo({ queries, lost, isOutdated, location }: StoredCheckpoint): Promise<string | null> {
+    const { source, target } = this;
+    if (target === undefined) return `${this.handover.standby.member.cluster.file} does not declare the application`;
+    if (isOutdated || lost.length > 0) return `${lost[0] ?? location} is missing or outdated`;
+    if (queries.length === 0 || !target.mayHaveQueries) return ONLY_STRUCTURED_QUERIES;
+    const remote = queries.map((query) => query.location).filter((one) => !isOnDisk(one));
+    const foreign = queries.find(({ place }) => place.includes('://') && !isInReach(place, target.next.location));
+    if (foreign !== undefined) return `${foreign.location} is not in the bucket of the new primary's spark.storage`;
+    if (remote.length > 0 && isOnDisk(target.next.location)) return 'a checkpoint on S3 follows only to a spark.storage on S3';
+    if (remote.length > 0 && source?.isWorking === true) return 'a checkpoint on S3 follows only if the application is stopped';
+    // The plan must tell of a host that cannot be reached.
+    await target.next.read();
+    return null;
+  }
+
+  private async warningsFor(stored: StoredCheckpoint): Promise<string[]> {
+    const { primary, topics } = this.handover;
+    const queries = afterMoves(stored);
+    const unmirrored = new Set(
+      queries.flatMap(({ topicIds }) => Object.keys(topicIds).filter((topic) => !isMirrored(topic, topicIds, topics))),
+    );
+    const offsets = positionsOf(this.name, stored, topics).flatMap(({ partitions }) => partitions);
+    const first = await primary.member.offsets(partitionsOf(topics), 'first');
+    const deleted = sumOf(offsets, (one) => Math.max(0, offsetOf(first, one) - (one.committed ?? 0)));
+    const repeating = queries.filter(({ planned }) => this.source?.isWorking === true || planned.length > 0);
+    const outputs = queries.flatMap(({ output }) => (output !== null && isOnDisk(output) ? [output] : []));
+    return [
+      ...[...unmirrored].map(
+        (topic) => `The topic ${topic} that it has read is not mirrored, so it will be held. ${setPositionHint(this.name, topic)}`,
+      ),
+      ...(!stored.isOfEarlierLauncher || stored.install !== null
+        ? []
+        : [`Only the checkpoints in ${stored.location} follow: ${EARLIER_LAUNCHER}.`]),
+      ...(queries.every(({ readsCommitted }) => readsCommitted) ? [] : [READS_ABORTED]),
+      ...(deleted === 0 ? [] : [`It skips up to ${pluralize(deleted, 'record')} that Kafka has deleted before it read them.`]),
+      ...(repeating.length === 0 ? [] : [`The output of its last batches may repeat in ${sinksOf(repeating)}.`]),
+      ...batchIdWarnings(repeating),
+      ...(outputs.length === 0 ? [] : [`Its earlier output in ${formatList(outputs)} is not copied.`]),
+    ];
+  }
+}
+
+async function planHandover(
+  sources: readonly ApplicationCheckpoint[],
+  targets: readonly ApplicationCheckpoint[],
+  handover: Handover,
+): Promise<ApplicationHandover> {
+  const carriers = [...new Set([...sources, ...targets].map(({ name }) => name))].map(
+    (name) => new Carrier(name, sources, targets, handover),
+  );
+  for (const carrier of carriers) await carrier.plan();
+  return {
+    applications: () => carriers.map(({ report }) => report),
+    copy: async () => {
+      const positions: GroupWithOffsets[] = [];
+      for (const carrier of carriers) positions.push(...(await carrier.copy()));
+      return positions;
+    },
+    setPositions: async (translations) => {
+      await Promise.all(carriers.map((carrier) => carrier.setPositions(translations)));
+    },
+    finish: async () => {
+      for (const carrier of carriers) await carrier.finish();
+      return carriers.flatMap(({ problems }) => problems);
+    },
+  };
+}
+
+async function describeLoss({ name, current }: ApplicationCheckpoint, oldPrimary: string): Promise<CarriedApplication> {
+  const stored = await current.read().catch(reasonOf);
+  const hasCopy = typeof stored !== 'string' && stored.install === null && stored.queries.length > 0;
+  const warnings = [
+    `Its state and position stay on ${oldPrimary}, and it does not continue at the offsets of its group. ${startOverHint(name)}`,
+    ...(hasCopy
+      ? [
+          `This cluster has an earlier checkpoint. "fams-ops groups reset ${name} --to +0" continues from that, and repeats the output since.`,
+        ]
+      : []),
+    `If ${oldPrimary} returns, stop the application there at once.`,
+  ];
+  return { name, isCarried: false, warnings };
+}
+
+/** @param targets the applications of the new primary @param sources those of the old one */
+export const failoverParticipantOf = (
+  targets: readonly ApplicationCheckpoint[],
+  sources: readonly ApplicationCheckpoint[],
+): FailoverParticipant => ({
+  planHandover: (pair, topics) => planHandover(sources, targets, { ...pair, topics }),
+  planTakeover: async (oldPrimary) => ({
+    applications: await Promise.all(targets.map((one) => describeLoss(one, oldPrimary))),
+    run: async () => {
+      for (const target of targets) await target.markOutdated().catch(reasonOf);
+    },
+  }),
+});

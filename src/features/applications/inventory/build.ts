@@ -1,0 +1,84 @@
+// Applies the defaults of `applications` and `spark.storage`.
+import type { FeatureBuildContext } from '../../../inventory/feature-context.js';
+import { formatConfigValue, formatConfigValues } from '../../../inventory/text/config-values.js';
+import type { Cluster } from '../../../model/cluster.js';
+import { isObject } from '../../../util/json.js';
+import { withApplicationRoles } from '../model/placement.js';
+import type { Application, SparkStorage } from '../model/settings.js';
+import { APPLICATION_DEFAULTS, storageSchema, type ApplicationEntry } from './schema.js';
+import { parseDurationMs } from '../../../util/units.js';
+
+interface ApplicationKeys {
+  readonly applications?: readonly ApplicationEntry[] | undefined;
+  readonly spark?: unknown;
+}
+
+export function sparkStorageOf({ spark }: ApplicationKeys): SparkStorage | undefined {
+  const storage = isObject(spark) ? storageSchema.safeParse(spark['storage']).data : undefined;
+  if (storage === undefined) return undefined;
+  if (typeof storage === 'string') {
+    const directory = storage.replace(/(?<=.)\/+$/, '');
+    return { kind: 'directory', url: `file:${directory}`, directory };
+  }
+  const { url, endpoint = null, pathStyle, region = APPLICATION_DEFAULTS.region, accessKeyEnv, secretKeyEnv } = storage;
+  return {
+    kind: 's3',
+    url: url.replace(/\/$/, ''),
+    endpoint,
+    ...(pathStyle !== undefined && { pathStyle }),
+    region,
+    accessKeyEnv,
+    secretKeyEnv,
+  };
+}
+
+export function applicationSettingsOf(
+  inventory: ApplicationKeys,
+  context: FeatureBuildContext,
+): Partial<Pick<Cluster, 'applications' | 'sparkStorage' | 'hosts'>> {
+  const sparkStorage = sparkStorageOf(inventory);
+  const applications = (inventory.applications ?? []).map((entry, i) => buildApplication(entry, i, context));
+  const hosts = withApplicationRoles(context.hosts, applications, ({ host }) => host);
+  return { ...(sparkStorage !== undefined && { sparkStorage }), ...(applications.length > 0 && { applications, hosts }) };
+}
+
+function kindOf({ type = 'spark', file, module }: ApplicationEntry): Application['program']['kind'] {
+  if (type !== 'spark') return type;
+  return file.endsWith('.py') || module !== undefined ? 'pyspark' : 'spark-jar';
+}
+
+function buildApplication(entry: ApplicationEntry, i: number, { hosts, source, resolvePath }: FeatureBuildContext): Application {
+  const { name, file, files = [], jars = [], requirements, packages = [], jvmOptions = [], secretsEnv = {}, user = null } = entry;
+  const { cores, memory, executorMemory, python } = APPLICATION_DEFAULTS;
+  const asWritten = (key: 'config' | 'env'): Readonly<Record<string, string>> =>
+    formatConfigValues(entry[key], ['applications', i, key], source);
+  const wordsOf = (key: 'args' | 'command'): readonly string[] =>
+    (entry[key] ?? []).map((value, j) => formatConfigValue(value, ['applications', i, key, j], source));
+  return {
+    name,
+    program: {
+      kind: kindOf(entry),
+      main: { path: resolvePath(file) },
+      module: entry.module ?? null,
+      command: wordsOf('command'),
+      mainClass: entry.class ?? null,
+      files: files.map((path) => ({ path: resolvePath(path) })),
+      requirements: requirements === undefined ? null : { path: resolvePath(requirements) },
+      packages,
+      jars: jars.map((path) => ({ path: resolvePath(path) })),
+      python: entry.python ?? python,
+    },
+    args: wordsOf('args'),
+    restart: entry.restart ?? 'on-failure',
+    everyMs: entry.every === undefined ? null : parseDurationMs(entry.every),
+    user,
+    host: hosts.find((host) => [host.name, host.address].includes(entry.host ?? host.name))?.name ?? entry.host ?? '',
+    cores: entry.cores ?? cores,
+    memory: entry.memory ?? memory,
+    executorMemory: entry.executorMemory ?? executorMemory,
+    jvmOptions,
+    config: asWritten('config'),
+    env: asWritten('env'),
+    secretsEnv,
+  };
+}

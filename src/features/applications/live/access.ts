@@ -1,0 +1,104 @@
+// Reads the evidence of an application's access to Kafka from its log and from those of the brokers.
+import { loadRemoteScript, requireScriptSuccess } from '../../../hosts/session/scripts.js';
+import type { HostName } from '../../../model/cluster.js';
+import type { LiveCluster } from '../../../model/live.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../../../model/queries/instances.js';
+import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
+import { sparkGenerationOf } from '../../streaming/index.js';
+import {
+  findAccessProblem,
+  type AccessEvidence,
+  type AccessProblem,
+  type Denial,
+  type HostOutputs,
+  type Refusals,
+} from '../model/access.js';
+import { findApplication } from '../model/settings.js';
+import { clientPortKey } from '../../../kafka/index.js';
+
+export const ACCESS_READ_MS = 20_000;
+
+const DENIAL =
+  /^(\S+ [\d:]+),.*? Principal = User:(\S+) is Denied operation = (\w+) from host = \S+ on resource = (\w+):LITERAL:(.*) for request = .* rule DefaultDeny$/;
+const RESOURCES: Readonly<Record<string, Denial['on']>> = { Group: 'group', Topic: 'topic', TransactionalId: 'transactions' };
+const OPERATIONS = ['describe', 'read', 'write', 'create'] as const;
+const HANDSHAKE = /^(\S+ [\d:]+),.*? Failed authentication with \S+ \(channelId=\S+:(\d+)-(\S+):\d+-[\d-]+\) \(SSL/;
+const START = /^\S+ fams-ops: starting (the application|version \w+)$/;
+
+/** Both times are local to the host, so their difference needs no zone. */
+const toMs = (time: string): number => Date.parse(`${time.replace(' ', 'T')}Z`);
+
+/** @param ports the listeners that count. kafka.client-listener fails a handshake with another on purpose */
+export function parseRefusals(output: string, ports: readonly number[]): Refusals {
+  const [now = '', ...lines] = output.split('\n');
+  return {
+    denials: lines.flatMap((line) => {
+      const [, time = '', principal = '', verb = '', resource = '', name = ''] = DENIAL.exec(line) ?? [];
+      const on = Object.hasOwn(RESOURCES, resource) ? RESOURCES[resource] : undefined;
+      const operation = OPERATIONS.find((one) => one === verb.toLowerCase());
+      return on === undefined || operation === undefined ? [] : [{ principal, on, operation, name, ageMs: toMs(now) - toMs(time) }];
+    }),
+    handshakes: lines.flatMap((line) => {
+      const [, time = '', port, client = ''] = HANDSHAKE.exec(line) ?? [];
+      return ports.includes(Number(port)) ? [{ client, ageMs: toMs(now) - toMs(time) }] : [];
+    }),
+  };
+}
+
+export function parseOutputs(output: string): HostOutputs {
+  const outputs = new Map<string, { readonly ageMs: number; isQuiet?: true; lines: string[] }>();
+  for (const [, name = '', key, text = ''] of output.matchAll(/(?<=^|\n)app-(\S+) (age|line|quiet) ([^\n]*)/g)) {
+    const own = outputs.get(name);
+    if (key === 'age') outputs.set(name, { ageMs: Number(text) * 1000, lines: [] });
+    else if (own !== undefined && key === 'quiet') own.isQuiet = true;
+    else if (own !== undefined && START.test(text)) own.lines = [];
+    else own?.lines.push(text);
+  }
+  return { outputs, addresses: output.split('\n').flatMap((line) => /^address (\S+)$/.exec(line)?.[1] ?? []) };
+}
+
+async function run(
+  live: LiveCluster,
+  host: HostName,
+  script: 'application-output' | 'application-refusals',
+  argument: string,
+): Promise<string> {
+  const session = live.session(host);
+  const outcome = await session.run(loadRemoteScript(script), [argument], { deadlineMs: ACCESS_READ_MS, signal: live.signal });
+  return requireScriptSuccess(session, outcome, 'search its logs').stdout;
+}
+
+export const readOutputs = async ({ instance, layout }: PlacedInstance, live: LiveCluster): Promise<HostOutputs> =>
+  parseOutputs(await run(live, instance.host.name, 'application-output', layout.service.base));
+
+/** Asks the brokers that can be reached. Those of Kafka 0.8 refuse nobody. */
+export async function readRefusals(resolved: ResolvedCluster, live: LiveCluster): Promise<Refusals> {
+  const { hasLegacyClient, brokerPort } = sparkGenerationOf(resolved.cluster);
+  const brokers = hasLegacyClient
+    ? []
+    : placedInstancesOf(resolved, KAFKA_COMPONENT).filter(({ instance }) => live.isReachable(instance.host.name));
+  const all = await Promise.all(
+    brokers.map(async ({ instance: { host, settings }, layout }) =>
+      parseRefusals(
+        await run(live, host.name, 'application-refusals', layout.service.logs[0] ?? ''),
+        [clientPortKey(resolved.cluster.access), brokerPort].flatMap((port) => settings.ports[port] ?? []),
+      ),
+    ),
+  );
+  return { denials: all.flatMap(({ denials }) => denials), handshakes: all.flatMap(({ handshakes }) => handshakes) };
+}
+
+/** Null also if a log cannot be read, which must not end a launch. application.access then says that it could not look. */
+export async function readAccessProblem(
+  placed: PlacedInstance,
+  resolved: ResolvedCluster,
+  live: LiveCluster,
+  situation: Pick<AccessEvidence, 'crashedWithinMs' | 'failure' | 'isRolledBack'> = {},
+): Promise<AccessProblem | null> {
+  const { cluster } = resolved;
+  const application = findApplication(cluster, placed.instance.component);
+  const [refusals, outputs] = await Promise.allSettled([readRefusals(resolved, live), readOutputs(placed, live)]);
+  if (application === undefined || refusals.status === 'rejected' || outputs.status === 'rejected') return null;
+  const evidence = { refusals: refusals.value, ...outputs.value, ...situation };
+  return findAccessProblem({ application, cluster, host: placed.instance.host }, evidence);
+}

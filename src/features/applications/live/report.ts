@@ -1,0 +1,51 @@
+// Reads the current state of one application from its host, more cheaply than the host's facts.
+import { loadRemoteScript, requireScriptSuccess } from '../../../hosts/session/scripts.js';
+import type { ServiceDefinition } from '../../../model/component.js';
+import type { HostSession } from '../../../model/session.js';
+import { parseApplicationState, parseFailure, parseRejection, type ApplicationState, type Failure } from '../model/state.js';
+
+const REQUEST_TIMEOUT_MS = 20_000;
+
+export interface ApplicationReport {
+  /** Null unless the current process has written it. */
+  readonly state: ApplicationState | null;
+  readonly isFinished: boolean;
+  /** How often the process has exited under its current supervisor. */
+  readonly exits: number;
+  /** Whether any version has ever started on this host. */
+  readonly hasFallback: boolean;
+  /** Whether the running version is unproven, and an earlier one could take its place. */
+  readonly isOnTrial: boolean;
+  readonly lastFailure: Failure;
+  readonly rejection: Failure | null;
+}
+
+export async function readApplicationReport(
+  session: HostSession,
+  { base, component }: Pick<ServiceDefinition, 'base' | 'component'>,
+  signal: AbortSignal,
+): Promise<ApplicationReport> {
+  const outcome = await session.run(loadRemoteScript('application-state'), [base, component], { deadlineMs: REQUEST_TIMEOUT_MS, signal });
+  return parseApplicationReport(requireScriptSuccess(session, outcome, `report the state of ${component}`).stdout);
+}
+
+export function parseApplicationReport(output: string): ApplicationReport {
+  const lines = output.split('\n');
+  const file = (suffix: string): string | null => {
+    const own = lines.flatMap((line) => (line.startsWith(`${suffix} `) ? [line.slice(suffix.length + 1)] : []));
+    return own.length === 0 ? null : own.join('\n').trim();
+  };
+  const state = parseApplicationState(file('state') ?? '');
+  const isInBackoff = file('retry') !== null;
+  const tried = file('trial')?.split('\n')[0];
+  const rejected = file('rejected');
+  return {
+    state: !isInBackoff && String(state?.pid) === file('child')?.split(' ')[0] ? state : null,
+    isFinished: file('finished') !== null,
+    exits: Number(file('restarts')) + (isInBackoff ? 1 : 0),
+    hasFallback: (file('versions/fallbacks') ?? '') !== '',
+    isOnTrial: tried !== undefined && (file('versions/fallbacks')?.match(/\w+/g) ?? []).some((version) => version !== tried),
+    lastFailure: parseFailure((isInBackoff ? file('failure') : file('last-failure')) ?? file('exit') ?? ''),
+    rejection: rejected === null ? null : parseRejection(rejected),
+  };
+}

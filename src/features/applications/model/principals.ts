@@ -1,0 +1,27 @@
+// An application has another principal on each host. Only one of them has ACLs, so the brokers reject a copy on any other host.
+import type { Cluster, Host, KafkaUser } from '../../../model/cluster.js';
+import { applicationComponentOf, type ApplicationComponent } from '../../../model/queries/applications.js';
+import { SUBJECT_PREFIX } from '../../../model/queries/users.js';
+import { sha256 } from '../../../util/sha256.js';
+import type { Application } from './settings.js';
+
+/** Has a hash of the address, because a common name is limited to 64 characters. */
+export const certificateNameOf = (name: string, { address }: Host): ApplicationComponent =>
+  applicationComponentOf(`${name}.${sha256(address).slice(0, 8)}`);
+
+/** The name of the application that the principal belongs to; undefined for any other principal. */
+export const applicationOfPrincipal = (principal: string): string | undefined => /^CN=app-([^.]+)\.[0-9a-f]{8}$/.exec(principal)?.[1];
+
+/** The permissions of any client on a cluster without authentication. */
+const OPEN_ACCESS = { read: [], write: [], manage: ['*'], groups: ['*'], transactions: ['*'] } as const;
+
+export function principalOf({ name, user, deployedAccess }: Application, { users }: Cluster, host: Host): KafkaUser {
+  const access: KafkaUser = deployedAccess ?? users.find((one) => one.name === user) ?? { name, ...OPEN_ACCESS };
+  return {
+    ...access,
+    name: `${SUBJECT_PREFIX}${certificateNameOf(name, host)}`,
+    // With this kind, the name is the principal.
+    credential: { kind: 'generated-password' },
+    groups: [...new Set([...access.groups, name])],
+  };
+}

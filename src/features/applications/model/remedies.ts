@@ -1,0 +1,73 @@
+import { changes, conditional, destroys, ops, remedy } from '../../../model/checks/remedy.js';
+import type { Remedy } from '../../../model/check.js';
+import { partitionName } from '../../../model/plan/replicas.js';
+import { formatList } from '../../../util/text.js';
+import { offsetsIn, type StoredQuery } from './queries.js';
+import type { ApplicationState } from './state.js';
+
+export const resetCommandOf = (name: string): Remedy => destroys('fams-ops applications reset', name);
+
+/** Accepts the checkpoint, and moves a position that Kafka has deleted to the start of the log. */
+const resumeCommandOf = (name: string): Remedy => conditional(changes('fams-ops groups reset', name, '--to', '+0'));
+const stopCommandOf = (name: string): Remedy => conditional(changes('fams-ops stop', name));
+
+/** The ways on for an application that is held. There is no `problem` if no command can copy or move its checkpoint */
+export function checkpointRemedy(name: string, { problem, topic = 'TOPIC' }: Pick<ApplicationState, 'problem' | 'topic'>): Remedy {
+  const launch = conditional(ops.launch);
+  const restart = conditional(changes('fams-ops restart', name));
+  const startOver = remedy`To start over without the state, run ${resetCommandOf(name)}.`;
+  const byHand = remedy`If you have the right checkpoint, replace that directory with it and run ${restart}.`;
+  const fromBackup = remedy`To get it from a backup, run ${conditional(changes('fams-ops restore DIR --applications', name))}, then ${launch}.`;
+  switch (problem) {
+    case 'missing':
+      return remedy`${fromBackup} ${byHand} ${startOver}`;
+    case 'outdated':
+      return remedy`${byHand} To continue from this one and repeat the output since, run ${resumeCommandOf(name)}, then ${launch}. ${startOver}`;
+    case 'left-behind':
+      return remedy`To continue from it and repeat the output since, run ${resumeCommandOf(name)}, then ${launch}. ${startOver}`;
+    case 'other-cluster':
+    case 'other-topic':
+      return remedy`To keep its state, restore the topic with ${conditional(changes('fams-ops restore DIR --topics', topic))}, or set a new position as with ${conditional(changes('fams-ops groups reset', name, '--topic', topic, '--to', 'earliest'))}; then run ${launch}. ${startOver}`;
+    case 'sink-ahead':
+      return remedy`Give the query a new output directory, or its earlier checkpointLocation, and run ${launch}. Or move the output directory away, and run ${restart}.`;
+    case 'unclaimed':
+      return remedy`If that is the checkpoint of this query, delete the new directory and move that one in its place; if its query is gone, delete that one. Then run ${restart}.`;
+    case 'not-reset':
+      return remedy`Run ${resetCommandOf(name)} again. If that checkpoint is in another bucket than spark.storage, delete it yourself and run ${restart}.`;
+    case 'unknown-format':
+      return remedy`If a later release has written it, update fams-ops and run ${launch}. ${fromBackup} ${startOver}`;
+    default:
+      return remedy`${byHand} ${startOver}`;
+  }
+}
+
+/** For a crash loop in which a query repeats one batch; null if none has an uncommitted batch. */
+export function failingBatchRemedy(name: string, queries: readonly StoredQuery[]): Remedy | null {
+  const ranges = queries.flatMap(({ positions, planned }) => {
+    const starts = new Map(offsetsIn(positions).map((one) => [partitionName(one), one.offset]));
+    return offsetsIn(planned)
+      .map((one) => ({ ...one, from: starts.get(partitionName(one)) ?? 0 }))
+      .filter(({ from, offset }) => offset > from);
+  });
+  const [first] = ranges;
+  if (first === undefined) return null;
+  const where = formatList(
+    ranges.map(
+      ({ from, offset, ...one }) =>
+        `${offset - from === 1 ? `offset ${from}` : `offsets ${from} to ${offset - 1}`} of ${partitionName(one)}`,
+    ),
+  );
+  const isOneRecord = ranges.length === 1 && first.offset - first.from === 1;
+  const partition = ranges.length === 1 ? String(first.partition) : 'N';
+  const to = isOneRecord ? String(first.offset) : 'OFFSET';
+  const reset = conditional(destroys('fams-ops groups reset', name, '--topic', first.topic, '--partition', partition, '--to', to));
+  return remedy`It repeats the batch with ${where}. To skip a bad record and keep the state, run ${stopCommandOf(name)}, ${reset} and ${conditional(ops.launch)}${isOneRecord ? '' : '; that skips all unread records before OFFSET'}.`;
+}
+
+export const REASSIGN_REMEDY = remedy`Run ${ops.launch}, which assigns each application to one host.`;
+
+/** Spark fails a query on every start once records that it has not read are gone. */
+export const deletedRecordsRemedy = (name: string, failure: string): Remedy | null =>
+  /failOnDataLoss|KAFKA_DATA_LOSS|Some data may have been lost/.test(failure)
+    ? remedy`Records were deleted before the query read them. To go on without them and keep its state, run ${stopCommandOf(name)}, ${resumeCommandOf(name)} and ${conditional(ops.launch)}. If its topic was deleted, restore that instead; if an update has dropped a topic on purpose, set the option failOnDataLoss of its source to false. To start over, run ${resetCommandOf(name)}.`
+    : null;

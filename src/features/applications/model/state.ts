@@ -1,0 +1,86 @@
+// The state that the launcher reports once a second; see jobs/common/src/main/java/fams/application/Status.java.
+import { z } from 'zod';
+import type { HostFacts } from '../../../model/facts.js';
+import { tryParseJson } from '../../../util/json.js';
+
+const querySchema = z.object({
+  name: z.string(),
+  /** The last committed batch; -1 for none. */
+  batchId: z.number(),
+  /** The trigger interval; 0 without one. */
+  intervalMs: z.number(),
+  /** How long its source may wait for minOffsetsPerTrigger. */
+  maxDelayMs: z.number().exactOptional(),
+  /** The directory or URL that the query really uses. */
+  checkpoint: z.string().exactOptional(),
+  batchMs: z.number().exactOptional(),
+  rowsPerSecond: z.number().exactOptional(),
+  committedAt: z.string().exactOptional(),
+  /** The records in Kafka that no committed batch has covered. */
+  lag: z.number().exactOptional(),
+  /** Since when the query has had work without committing a batch. */
+  waitingSince: z.string().exactOptional(),
+  /** The unread records that Kafka had deleted when the query started, if it has gone on without them. */
+  skipped: z.number().exactOptional(),
+  hasTemporaryCheckpoint: z.boolean().exactOptional(),
+});
+
+const scheduleSchema = z.object({
+  everyMs: z.number(),
+  /** When the next run is due. */
+  nextAt: z.string(),
+  /** The start of the current or last run of this version. */
+  startedAt: z.string().exactOptional(),
+  succeededAt: z.string().exactOptional(),
+  /** Why the last run has failed. It stays until one succeeds. */
+  failure: z.string().exactOptional(),
+});
+
+const stateSchema = z.object({
+  /** `held`: the application must not work, for `cause`. `waiting`: for its next run. */
+  state: z.enum(['starting', 'running', 'stopping', 'held', 'waiting']),
+  pid: z.number(),
+  at: z.string(),
+  /** The hash of the secrets file on the host when the process started. */
+  secretsSha256: z.string().exactOptional(),
+  cause: z.enum(['unavailable', 'unassigned', 'checkpoint']).exactOptional(),
+  /** What is wrong with the checkpoint; see Hold.java. */
+  problem: z.string().exactOptional(),
+  topic: z.string().exactOptional(),
+  reason: z.string().exactOptional(),
+  webUrl: z.string().exactOptional(),
+  /** A directory with the state of an earlier query, which no query of this process has. */
+  unusedCheckpoint: z.string().exactOptional(),
+  /** An installed file that the program has changed. */
+  changedFile: z.string().exactOptional(),
+  /** The names of some files that the program has created in its working directory, and beside its code. */
+  written: z.object({ work: z.string().exactOptional(), code: z.string().exactOptional() }).exactOptional(),
+  schedule: scheduleSchema.exactOptional(),
+  queries: z.array(querySchema).default([]),
+});
+
+export type ScheduleState = Readonly<z.infer<typeof scheduleSchema>>;
+export type QueryState = Readonly<z.infer<typeof querySchema>>;
+export type ApplicationState = Readonly<z.infer<typeof stateSchema>>;
+
+export const parseApplicationState = (text: string): ApplicationState | null => stateSchema.safeParse(tryParseJson(text)).data ?? null;
+
+export function textOnHost(facts: HostFacts | undefined, path: string): string | null {
+  const file = facts?.files[path];
+  return file?.kind === 'file' ? file.text : null;
+}
+
+/** An exception of the application. */
+export interface Failure {
+  readonly summary: string;
+  /** The traceback or stack trace; may be empty. */
+  readonly details: string;
+}
+
+export function parseFailure(text: string): Failure {
+  const [summary = '', ...details] = text.trim().split('\n');
+  return { summary, details: details.join('\n') };
+}
+
+/** The first line of the file names the version. */
+export const parseRejection = (text: string): Failure => parseFailure(text.slice(text.indexOf('\n') + 1));

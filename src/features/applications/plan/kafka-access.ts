@@ -1,0 +1,110 @@
+// The files with which an application connects to Kafka.
+import { basename } from 'node:path/posix';
+import type { Instance, PlannedFile, ResolvedInstances } from '../../../model/component.js';
+import { instanceEndpoint, instancesOf, KAFKA_COMPONENT } from '../../../model/queries/instances.js';
+import type { JobKafkaClientFiles } from '../../../model/spark-generation.js';
+import { formatPropertyLines } from '../../../service-files/formats/properties.js';
+import { sparkGenerationOf } from '../../streaming/index.js';
+import { certificateNameOf } from '../model/principals.js';
+import type { ApplicationVariable } from '../model/variables.js';
+
+type Entries = readonly (readonly [string, string])[];
+
+export interface KafkaAccess {
+  /** Null on Kafka 0.8. */
+  readonly client: JobKafkaClientFiles | null;
+  /** The connection in the form that each client takes. */
+  readonly files: readonly PlannedFile[];
+  readonly variables: Readonly<Partial<Record<ApplicationVariable, string>>>;
+}
+
+export const zookeeperServersOf = (resolved: ResolvedInstances): string =>
+  instancesOf(resolved, 'zookeeper')
+    .map((server) => instanceEndpoint(server, 'client'))
+    .join(',');
+
+/**
+ * @param prefix of the files' paths
+ * @param hasExecutors whether the options name the keystore and the truststore as Spark ships them: in the working directory
+ */
+export function kafkaAccessOf(
+  { name, prefix, hasExecutors }: { readonly name: string; readonly prefix: string; readonly hasExecutors: boolean },
+  instance: Instance,
+  resolved: ResolvedInstances,
+): KafkaAccess {
+  const { brokerPort, clientFilesOf } = sparkGenerationOf(resolved.cluster);
+  const client = clientFilesOf(certificateNameOf(name, instance.host), instance, resolved);
+  const brokers = instancesOf(resolved, KAFKA_COMPONENT)
+    .map((broker) => instanceEndpoint(broker, brokerPort))
+    .join(',');
+  const entriesWith = (pathOf: (path: string) => string): Entries => [
+    ['bootstrap.servers', brokers],
+    ...(client === null
+      ? zookeeperEntries(brokers, resolved)
+      : mtlsEntries(pathOf(client.certificate.path), pathOf(client.truststore.path))),
+  ];
+  const options = entriesWith((path) => (hasExecutors ? basename(path) : path)).map(([key, value]) => [`kafka.${key}`, value] as const);
+  const files = Object.entries({
+    FAMS_OPS_KAFKA_PROPERTIES: propertiesFile(`${prefix}.kafka.properties`, entriesWith(String)),
+    FAMS_OPS_KAFKA_OPTIONS: jsonFile(`${prefix}.kafka.json`, options),
+    FAMS_OPS_KAFKA_CONFIG: jsonFile(`${prefix}.librdkafka.json`, [['bootstrap.servers', brokers], ...librdkafkaEntries(client, resolved)]),
+    FAMS_OPS_KAFKA_SPRING: propertiesFile(`${prefix}.spring.properties`, springEntries(brokers, entriesWith(String))),
+  });
+  return {
+    client,
+    files: files.map(([, file]) => file),
+    variables: {
+      FAMS_OPS_KAFKA_BROKERS: brokers,
+      ...Object.fromEntries(files.map(([variable, { path }]) => [variable, path])),
+      ...(client && {
+        FAMS_OPS_KAFKA_CA_FILE: client.truststore.path,
+        FAMS_OPS_KAFKA_CERT_FILE: client.certificate.publicPath,
+        FAMS_OPS_KAFKA_KEY_FILE: client.certificate.path,
+      }),
+    },
+  };
+}
+
+const propertiesFile = (path: string, entries: Entries): PlannedFile => ({ path, text: `${formatPropertyLines(entries)}\n`, mode: 0o644 });
+
+const jsonFile = (path: string, entries: Entries): PlannedFile => ({
+  path,
+  text: `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`,
+  mode: 0o644,
+});
+
+/** Kafka 0.8 closes the connection on an ApiVersions request. */
+const librdkafkaEntries = (client: JobKafkaClientFiles | null, { cluster }: ResolvedInstances): Entries =>
+  client === null
+    ? [
+        ['api.version.request', 'false'],
+        ['broker.version.fallback', cluster.software.kafka.version],
+      ]
+    : [
+        ['security.protocol', 'ssl'],
+        ['ssl.ca.location', client.truststore.path],
+        ['ssl.certificate.location', client.certificate.publicPath],
+        ['ssl.key.location', client.certificate.path],
+      ];
+
+/** The settings of one kind of client win over the common ones, and a jar often has `localhost` in those. */
+const springEntries = (brokers: string, entries: Entries): Entries => [
+  ['spring.cloud.stream.kafka.binder.brokers', brokers],
+  ...['', 'consumer.', 'producer.', 'streams.'].flatMap((scope): Entries => [
+    [`spring.kafka.${scope}bootstrap-servers`, brokers],
+    ...entries.map(([key, value]) => [`spring.kafka.${scope}properties.${key}`, value] as const),
+  ]),
+];
+
+const zookeeperEntries = (brokers: string, resolved: ResolvedInstances): Entries => [
+  ['metadata.broker.list', brokers],
+  ['zookeeper.connect', `${zookeeperServersOf(resolved)}${resolved.cluster.chroot}`],
+];
+
+const mtlsEntries = (keystore: string, truststore: string): Entries => [
+  ['security.protocol', 'SSL'],
+  ['ssl.keystore.type', 'PEM'],
+  ['ssl.keystore.location', keystore],
+  ['ssl.truststore.type', 'PEM'],
+  ['ssl.truststore.location', truststore],
+];

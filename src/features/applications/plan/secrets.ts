@@ -1,0 +1,52 @@
+// Compares the secrets on the operator's machine with those on an application's host.
+import { refusal, type AppError } from '../../../errors/app-error.js';
+import { quoteShellArg } from '../../../errors/shell-quote.js';
+import type { Cluster } from '../../../model/cluster.js';
+import { actionHead, type Action } from '../../../model/plan/action.js';
+import { sha256 } from '../../../util/sha256.js';
+import { formatList } from '../../../util/text.js';
+import { secretVariablesOf } from '../model/settings.js';
+import { textOnHost } from '../model/state.js';
+import type { DeployedApplication } from './deployed.js';
+import { secretNamesIn } from './launcher-files.js';
+
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+/** The start script sources the file. */
+export const secretsTextOf = (variables: Readonly<Record<string, string>>, env: Environment): string =>
+  Object.entries(variables)
+    .map(([name, source]) => `export ${name}=${quoteShellArg(env[source] ?? '')}\n`)
+    .toSorted()
+    .join('');
+
+export interface SecretsPlan {
+  readonly actions: readonly Action[];
+  readonly refusals: readonly AppError[];
+  /** The hash of the secrets file once the actions have run; undefined if there is none. */
+  readonly sha256: string | undefined;
+}
+
+/** A colleague who has none of the variables can still launch, as long as the host has all the secrets. */
+export function planSecrets({ application, placed, paths, host }: DeployedApplication, cluster: Cluster, env: Environment): SecretsPlan {
+  const { instance } = placed;
+  const variables = secretVariablesOf(application, cluster);
+  const file = host?.secrets[paths.secrets];
+  const deployed = file?.kind === 'there' ? (file.sha256 ?? '') : undefined;
+  const unchanged = { actions: [], refusals: [], sha256: deployed };
+  const sources = [...new Set(Object.values(variables))];
+  const unset = sources.filter((source) => (env[source] ?? '') === '');
+  if (sources.length === 0 && deployed === undefined) return unchanged;
+  if (unset.length > 0) {
+    const hasAll =
+      deployed !== undefined && secretNamesIn(textOnHost(host, paths.version) ?? '').join() === Object.keys(variables).toSorted().join();
+    if (hasAll && unset.length === sources.length) return unchanged;
+    const problem = `Application ${application.name} needs ${formatList(unset, 10)}, which ${unset.length === 1 ? 'is' : 'are'} not set here.`;
+    const todo = [`Export ${formatList(unset, 10)}, then run the same command again.`];
+    return { ...unchanged, refusals: refusal('USAGE', problem, { where: { file: cluster.file }, todo }) };
+  }
+  const wanted = sha256(secretsTextOf(variables, env));
+  if (wanted === deployed) return unchanged;
+  const summary = `${sources.length === 0 ? 'remove' : 'write'} the secrets of ${application.name}`;
+  const action = { ...actionHead(instance.host.name, instance.component, 'application-secrets'), summary, path: paths.secrets, variables };
+  return { actions: [action], refusals: [], sha256: wanted };
+}

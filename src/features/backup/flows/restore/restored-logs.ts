@@ -1,0 +1,54 @@
+// What the checkpoints of applications need to know of a restore: where the records of the backup are, or will be, in the cluster.
+import { partitionName } from '../../../../model/plan/replicas.js';
+import type { Backup } from '../../live/directory.js';
+import { orIfDamaged } from '../../live/files.js';
+import { segmentsOf } from '../../live/partition-files.js';
+import { BackupPartition, hasSameRecordIndexes } from '../../live/partition-reader.js';
+import { partitionDirOf } from '../../live/segments.js';
+import { isVerified } from '../../model/restore-record.js';
+import type { CheckpointRestoreContext, RestoredLog } from '../participants.js';
+import type { RestoreRequest, TopicRestore } from './plan-topic.js';
+import type { RestoreTarget } from './target.js';
+
+export function checkpointRestoreContextOf(
+  backup: Backup,
+  request: RestoreRequest,
+  topics: readonly TopicRestore[],
+  target: RestoreTarget,
+): CheckpointRestoreContext {
+  const logs = new Map(topics.filter(({ name, copy }) => name === copy.topic).map((topic) => [topic.name, topic]));
+  return {
+    backup,
+    named: request.applications,
+    until: request.until,
+    isWholeBackup: request.applications.length + request.topics.length === 0 && request.copy === null && request.as === null,
+    topics: [...logs.keys()],
+    topicIds: target.ids.topics,
+    logOf: async (topic) => logs.get(topic) ?? earlierRestoreOf(topic, backup, target).catch(orIfDamaged(null)),
+    logStartsOf: async (partitions) => {
+      // A broker rejects a partition that a request has twice.
+      const distinct = [...new Map(partitions.map((one) => [partitionName(one), one])).values()];
+      const starts = await target.admin.listOffsets(distinct, 'first');
+      return partitions.map((one) => starts.get(partitionName(one))).map((start) => (start?.ok === true ? start.value : null));
+    },
+    readIds: () => target.retrier.run(() => target.admin.log.ids()),
+  };
+}
+
+async function earlierRestoreOf(
+  topic: string,
+  { dir, identity, manifest }: Backup,
+  { records, ids }: RestoreTarget,
+): Promise<RestoredLog | null> {
+  const record = records.get(topic);
+  const copy = manifest.copies.find((one) => one.directory === record?.copy && one.topic === topic);
+  if (record?.backup !== identity.id || record.topicId !== ids.topics.get(topic) || copy === undefined || !isVerified(record)) return null;
+  const partitions: RestoredLog['partitions'][number][] = [];
+  for (const [partition, restored] of record.partitions.entries()) {
+    const saved = copy.partitions[partition];
+    const reader = saved && new BackupPartition(await segmentsOf(partitionDirOf(dir, copy, partition), saved));
+    if (saved === undefined || reader === undefined || !(await hasSameRecordIndexes(restored, saved, reader))) return null;
+    partitions.push({ reader, base: restored.base + saved.pruned, to: restored.verifiedTo });
+  }
+  return { copy, partitions, isFinished: true };
+}

@@ -1,0 +1,67 @@
+// The config that a connector gets from the inventory, and how it is shown.
+import type { Cluster } from '../../../model/cluster.js';
+import type { Connector, ConnectorConfig } from './settings.js';
+import { deadLetterDefaults } from './connector-topics.js';
+import { withSecretsHidden } from './plain-secrets.js';
+import { clientSettingsOf, isConnectionKey, keystoreReference } from './plugin-clients.js';
+import { profileOf } from './plugins/registry.js';
+import { userAclsOf } from './principals.js';
+import { withSecretKeys } from './config-values.js';
+import { isSink } from './connector-type.js';
+
+const OVERRIDES = ['producer', 'consumer', 'admin'].map((client) => `${client}.override.`);
+const KEYSTORE_KEYS = OVERRIDES.map((prefix) => `${prefix}ssl.keystore.location`);
+
+/** Whether fams-ops has written this connector's config. */
+export const isManagedConnector = ({ name, config }: { readonly name: string; readonly config: ConnectorConfig }): boolean =>
+  KEYSTORE_KEYS.every((key) => config[key] === keystoreReference(name));
+
+/** The file that a config value refers to; null for any other value. */
+export const referencedSecret = (value = ''): string | null => /^\$\{secret(?:file)?:([^}]+)\}$/.exec(value)?.[1] ?? null;
+
+/** Why the inventory must not set this key; null if it may. */
+export function reasonKeyIsManaged(key: string): string | null {
+  if (key === 'name') return "it is the connector's name";
+  if (key === 'offsets.storage.topic') return 'all sources share one offsets topic';
+  const isLogin = OVERRIDES.some((prefix) => isConnectionKey(key, prefix));
+  return isLogin ? 'fams-ops connects each connector with its own certificate' : null;
+}
+
+/** @param secretFiles by config key */
+export function renderConnectorConfig(
+  connector: Connector,
+  secretFiles: ReadonlyMap<string, string>,
+  cluster: Pick<Cluster, 'name' | 'users' | 'topics' | 'connect'>,
+): ConnectorConfig {
+  // Brokers create no topic on first use, so a source would wait for its topics. -1 is the broker's default.
+  const createsTopics = !isSink(connector) && (userAclsOf(connector, cluster).manage ?? []).length > 0;
+  const declared = cluster.connect?.connectors ?? [];
+  const position = declared.findIndex(({ name }) => name === connector.name);
+  const earlier = declared.slice(0, Math.max(0, position)).map(({ config }) => config);
+  const providerOf = (key: string): string => (Object.hasOwn(connector.secretFiles, key) ? 'secretfile' : 'secret');
+  return {
+    ...(createsTopics && { 'topic.creation.default.partitions': '-1', 'topic.creation.default.replication.factor': '-1' }),
+    ...deadLetterDefaults(connector, cluster),
+    ...profileOf(connector.config)?.defaults?.(withSecretKeys(connector), { cluster: cluster.name, earlier }),
+    ...connector.config,
+    ...clientSettingsOf(connector),
+    ...Object.fromEntries([...secretFiles].map(([key, file]) => [key, `\${${providerOf(key)}:${file}}`])),
+    ...Object.fromEntries(KEYSTORE_KEYS.map((key) => [key, keystoreReference(connector.name)])),
+    name: connector.name,
+  };
+}
+
+/** Added, changed and removed keys, sorted. */
+export function changedKeys(deployed: ConnectorConfig, wanted: ConnectorConfig): readonly string[] {
+  const [before, after] = [new Map(Object.entries(deployed)), new Map(Object.entries(wanted))];
+  return [...new Set([...before.keys(), ...after.keys()])].filter((key) => before.get(key) !== after.get(key)).toSorted();
+}
+
+export function formatConfigDiff(deployed: ConnectorConfig, wanted: ConnectorConfig): string {
+  const line = (sign: string, key: string, config: ConnectorConfig): readonly string[] =>
+    Object.hasOwn(config, key) ? [`${sign}${key}=${config[key] ?? ''}`.replaceAll('\n', '\\n')] : [];
+  const [before, after] = [withSecretsHidden(deployed), withSecretsHidden(wanted)];
+  return changedKeys(deployed, wanted)
+    .flatMap((key) => [...line('-', key, before), ...line('+', key, after)])
+    .join('\n');
+}

@@ -1,0 +1,90 @@
+// One backup and one off-site copy, each in a child process of the monitor.
+import { mkdir, readdir, readFile, statfs } from 'node:fs/promises';
+import { setPriority } from 'node:os';
+import { basename, dirname, join } from 'node:path';
+import { backup } from '../../backup/flows/backup.js';
+import { withDirectoryLock } from '../../backup/flows/backup/directory-lock.js';
+import { lostRecordLines } from '../../backup/flows/backup/summary.js';
+import { backupWriteError, listDirectory, withDiskReserve } from '../../backup/live/files.js';
+import { BACKUP_FEATURES } from '../../../registry/flows.js';
+import type { FlowOptions } from '../../../run/options.js';
+import { writeFileAtomically } from '../../../util/atomic-write.js';
+import { DAY_MS } from '../../../util/units.js';
+import { Restic } from '../live/restic.js';
+import type { Step } from '../live/steps.js';
+import { AppError } from '../../../errors/app-error.js';
+import { IncompleteBackupError } from '../../backup/flows/backup/run-backup.js';
+import { openBackup } from '../../backup/live/directory.js';
+
+const MAX_DEFAULT_RESERVE = 10e9;
+const VERIFY_CHECKSUMS_MS = 7 * DAY_MS;
+const BACKGROUND_PRIORITY = 10;
+
+function yieldToChecks(): void {
+  try {
+    setPriority(BACKGROUND_PRIORITY);
+  } catch {
+    // The priority is lower already.
+  }
+}
+
+/** Whatever took its place would become the latest snapshot, and a new backup would lack what Kafka has deleted since. */
+async function requireBackupIn(dir: string): Promise<void> {
+  if ((await listDirectory(dir)).includes('inventory')) return;
+  throw new AppError('BACKUP_INVALID', `The backup in ${dir} has vanished.`, {
+    todo: ['Mount its disk, or restore it from the off-site copy. To begin a new one, set another monitor.backup.directory.'],
+  });
+}
+
+export async function backUp({ backup: settings, creates }: Extract<Step, { kind: 'backup' }>, options: FlowOptions): Promise<object> {
+  yieldToChecks();
+  const { directory: dir, keepMs, exclude, reserveBytes } = settings;
+  if (!creates) await requireBackupIn(dir);
+  await mkdir(dir, { recursive: true, mode: 0o700 }).catch((error: unknown) => Promise.reject(backupWriteError(dir, error)));
+  const { blocks, bsize } = await statfs(dir);
+  const request = {
+    dir,
+    topics: [],
+    keepMs,
+    exclude,
+    checkEveryMs: VERIFY_CHECKSUMS_MS,
+    allowDataLoss: false,
+    external: null,
+    metricsFile: null,
+  };
+  const { result } = await withDiskReserve(reserveBytes ?? Math.min((blocks * bsize) / 10, MAX_DEFAULT_RESERVE), () =>
+    backup({ ...options, ...request }, BACKUP_FEATURES).catch((error: unknown) => {
+      if (error instanceof IncompleteBackupError) return error;
+      throw error;
+    }),
+  );
+  await saveInventory(options.inventory, join(dir, 'inventory'));
+  return { missing: result.missing, lost: lostRecordLines(result) };
+}
+
+/** With its lock files, so that a rebuilt cluster gets the same software. */
+async function saveInventory(inventory: string, target: string): Promise<void> {
+  await mkdir(target, { recursive: true, mode: 0o700 });
+  const locks = (await readdir(dirname(inventory))).filter((name) => name.endsWith('.lock.json'));
+  for (const name of [basename(inventory), ...locks])
+    await writeFileAtomically(join(target, name), await readFile(join(dirname(inventory), name)), 0o600);
+}
+
+export async function copyOffSite(
+  { backup: settings, cluster, directories, creates, prunes }: Extract<Step, { kind: 'off-site' }>,
+  { env }: FlowOptions,
+): Promise<object> {
+  yieldToChecks();
+  for (const dir of directories) await requireBackupIn(dir);
+  const { identity } = await openBackup(settings.directory);
+  const restic = new Restic(settings.directory, cluster, identity.id, env);
+  await restic.open(creates);
+  // A backup by hand would make the snapshot inconsistent.
+  const locked = ([first, ...rest]: readonly string[]): Promise<void> =>
+    first === undefined ? restic.copy() : withDirectoryLock(first, () => locked(rest));
+  await locked(directories);
+  if (!prunes) return {};
+  await restic.check();
+  if (settings.restic === true && settings.keepMs !== null) await restic.prune(settings.keepMs);
+  return {};
+}
