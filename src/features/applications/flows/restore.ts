@@ -15,7 +15,7 @@ import {
   type CheckpointSite,
   type StoredCheckpoint,
 } from '../model/checkpoint.js';
-import { batchIdWarnings, ONLY_STRUCTURED_QUERIES, sinksOf, startOverHint } from '../model/consequences.js';
+import { batchIdWarnings, ONLY_STRUCTURED_QUERIES, sinksOf, startOverHint, unsavedOutputWarnings } from '../model/consequences.js';
 import { isInReach, isOnDisk } from '../model/places.js';
 import type { StoredQuery } from '../model/queries.js';
 import { chooseSavedCheckpoint, type Candidate } from './restore/saved.js';
@@ -239,7 +239,6 @@ function planInstall(
 ): ApplicationRestore {
   const { queries } = description;
   const savedAt = new Date(saved.entry.at).toISOString();
-  const outputs = queries.flatMap(({ output }) => output ?? []);
   return {
     name,
     checkpoint: 'restored',
@@ -249,7 +248,7 @@ function planInstall(
       queries.some(({ location }) => isOnDisk(location))
         ? `It processes the records since then again, so that output repeats in ${sinksOf(queries)}. Its state counts them once.`
         : `Its next start copies ${description.location} as it is then, so it must no longer run there.`,
-      ...(outputs.length === 0 ? [] : [`The backup does not have its earlier output in ${formatList(outputs)}.`]),
+      ...unsavedOutputWarnings(name, queries),
       ...('startedAt' in description.record ? [] : [SAVED_UNDER_EARLIER_RELEASE]),
       ...batchIdWarnings(queries),
       ...aheadWarnings(translation.ahead),

@@ -2,7 +2,9 @@
 import { formatList } from '../../../util/text.js';
 import type { StoredQuery } from './queries.js';
 
-function sinkOf({ sink, output }: StoredQuery): string {
+type Sink = Pick<StoredQuery, 'sink' | 'output'>;
+
+function sinkOf({ sink, output }: Sink): string {
   const names = {
     kafka: 'Kafka',
     files: `the files in ${output ?? ''}`,
@@ -14,7 +16,15 @@ function sinkOf({ sink, output }: StoredQuery): string {
   return names[sink];
 }
 
-export const sinksOf = (queries: readonly StoredQuery[]): string => formatList([...new Set(queries.map(sinkOf))]);
+export const sinksOf = (queries: readonly Sink[]): string => formatList([...new Set(queries.map(sinkOf))]);
+
+/** For a restored checkpoint. Without its earlier output, a query looks healthy and writes only what follows. */
+export function unsavedOutputWarnings(name: string, queries: readonly Sink[]): readonly string[] {
+  const tables = queries.filter(({ sink }) => sink === 'delta' || sink === 'iceberg');
+  const outputs = [...queries.flatMap(({ output }) => output ?? []), ...(tables.length === 0 ? [] : [sinksOf(tables)])];
+  const rebuild = `If that is lost too, "fams-ops applications reset ${name}" writes it again from the records that Kafka still has.`;
+  return outputs.length === 0 ? [] : [`The backup does not have its earlier output in ${formatList(outputs)}. ${rebuild}`];
+}
 
 /** For a checkpoint that goes back to an earlier batch. */
 export const batchIdWarnings = (queries: readonly StoredQuery[]): readonly string[] =>

@@ -154,7 +154,7 @@ function changedFileWarnings({ application: { name }, placed, host, paths }: Dep
   if (file === undefined || host === undefined || code === undefined || isInstalled(code, host)) return [];
   const [top = file] = file.split('/');
   return [
-    `application ${name} has changed ${file}, which was uploaded with its code, and this launch replaces it. If that is its state, stop the application first, replace the link ${paths.work}/${top} with a copy, and upload it no more`,
+    `application ${name} has changed ${file}, which was uploaded with its code, and this launch replaces it like any other such file. The changed copies go to ${paths.run}.kept. If that is its state, stop the application first, replace the link ${paths.work}/${top} with a copy, and upload it no more`,
   ];
 }
 
