@@ -46,6 +46,7 @@ const inputOf = ({ topics, groups }: SimulatedCluster): Input => ({
 });
 
 export class ApplicationHistory {
+  service: Pick<ApplicationCheckpoint, 'isScheduled' | 'isWorking'> = { isScheduled: false, isWorking: false };
   private readonly oracle = new CountOracle();
   private readonly launcher = new ModelLauncher();
   private readonly world: World;
@@ -65,7 +66,7 @@ export class ApplicationHistory {
     );
     this.oracle.note({ S3: isOnS3 });
     setUpTopics(world);
-    world.applicationsOn = (cluster, tick) => [this.checkpointOn(cluster, tick, mistranslate)];
+    world.applicationsOn = (cluster, tick) => [{ ...this.checkpointOn(cluster, tick, mistranslate), ...this.service }];
     world.onFailover = ({ applications }) => void (this.warnings = applications[0]?.warnings ?? this.warnings);
   }
 
@@ -140,6 +141,7 @@ export class ApplicationHistory {
       });
       if (!isAborted) result = await world.failover(target);
     }
+    this.oracle.note({ 'refused for a schedule': result instanceof Error && result.message.includes('would go on running') });
     if (result instanceof Error) await world.failover(target, 'abort');
     else {
       this.live = world.producesOn = target;

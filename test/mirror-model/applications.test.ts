@@ -57,3 +57,17 @@ it.each(Object.entries(MISTRANSLATIONS))('fails if offsets are %s', async (_titl
   expect(await new ApplicationHistory(1, false).run(history)).toContain('copied');
   await expect(new ApplicationHistory(1, false, mistranslate).run(history)).rejects.toThrow('miscounted');
 });
+
+it('refuses a failover while a scheduled application waits for its next run, although no group has members', async () => {
+  const history = new ApplicationHistory(1, false);
+  history.service = { isScheduled: true, isWorking: true };
+  const cases = await history.run([FAILOVER]);
+  expect(cases).toContain('refused for a schedule');
+  expect(cases).not.toContain('copied');
+});
+
+it('fails over a scheduled application that is stopped', async () => {
+  const history = new ApplicationHistory(1, false);
+  history.service = { isScheduled: true, isWorking: false };
+  expect(await history.run([FAILOVER])).toContain('copied');
+});

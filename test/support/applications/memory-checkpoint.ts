@@ -104,5 +104,13 @@ export function memoryCheckpointOf(host: MemoryHost, connection: HostConnection)
     host.stamp = 'failover';
     host.changes = [];
   };
-  return { name: APPLICATION, mayHaveQueries: true, isWorking: false, current: site, next: site, markOutdated: () => send(markOutdated) };
+  return {
+    name: APPLICATION,
+    mayHaveQueries: true,
+    isWorking: false,
+    isScheduled: false,
+    current: site,
+    next: site,
+    markOutdated: () => send(markOutdated),
+  };
 }

@@ -50,6 +50,7 @@ function checkpointOf(application: Application, observed: ObservedHosts): Applic
     name,
     mayHaveQueries: usesSpark(application) && sparkGenerationOf(cluster).hasStructuredStreaming,
     isWorking: cluster.hosts.some(isWorkingOn),
+    isScheduled: application.everyMs !== null,
     current: siteOf(application, current, observed),
     next: siteOf(application, next, observed),
     markOutdated: async () => {

@@ -214,6 +214,17 @@ class Carrier {
   }
 }
 
+/** Between two runs its consumer group has no members, so the check of the groups misses it. */
+function scheduledErrors(sources: readonly ApplicationCheckpoint[], { primary: { member } }: Pair): readonly AppError[] {
+  const names = sources.filter(({ isScheduled, isWorking }) => isScheduled && isWorking).map(({ name }) => name);
+  if (names.length === 0) return [];
+  return [
+    new AppError('RISK_REFUSED', `These scheduled applications would go on running on ${member.name}: ${formatList(names, 20)}.`, {
+      todo: [`Run "fams-ops stop ${names.join(' ')} -i ${member.cluster.file}", then the same command again.`],
+    }),
+  ];
+}
+
 async function planHandover(
   sources: readonly ApplicationCheckpoint[],
   targets: readonly ApplicationCheckpoint[],
@@ -260,6 +271,7 @@ export const failoverParticipantOf = (
   targets: readonly ApplicationCheckpoint[],
   sources: readonly ApplicationCheckpoint[],
 ): FailoverParticipant => ({
+  refusalsOf: (pair) => scheduledErrors(sources, pair),
   planHandover: (pair, topics) => planHandover(sources, targets, { ...pair, topics }),
   planTakeover: async (oldPrimary) => ({
     applications: await Promise.all(targets.map((one) => describeLoss(one, oldPrimary))),

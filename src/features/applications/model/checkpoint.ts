@@ -63,6 +63,8 @@ export interface ApplicationCheckpoint {
   readonly mayHaveQueries: boolean;
   /** Whether a process on any host may commit a batch. */
   readonly isWorking: boolean;
+  /** Whether it has `every`. */
+  readonly isScheduled: boolean;
   /** Where it has last run, or else `next`. */
   readonly current: CheckpointSite;
   /** Where `launch` starts it. */

@@ -1,4 +1,5 @@
 // How the state of applications follows a failover. src/registry/flows.ts names the participant.
+import type { AppError } from '../../../../errors/app-error.js';
 import type { GroupWithOffsets } from '../../../../model/observed.js';
 import type { Translation } from '../../live/translate.js';
 import type { MirrorTopic, Pair } from '../../model/member.js';
@@ -25,6 +26,8 @@ export interface ApplicationHandover {
 }
 
 export interface FailoverParticipant {
+  /** The reasons not to start a planned failover. */
+  readonly refusalsOf: (pair: Pair) => readonly AppError[];
   readonly planHandover: (pair: Pair, topics: readonly MirrorTopic[]) => Promise<ApplicationHandover>;
   /** For --source-lost. `run` precedes the change of the role. */
   readonly planTakeover: (

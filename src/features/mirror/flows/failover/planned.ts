@@ -50,7 +50,9 @@ export async function decideHandover({ pair, record, plan: base, request }: Fail
   const isResumed = hasReleased || theirs.phase === 'handover';
   const incomplete = await mirrorErrors(standby, primary, record, { topics, copied, isResumed });
   const readiness = await checkReadiness({ primary, standby }, topics, copied, allow, isResumed || incomplete.length > 0 ? null : pause);
-  throwIfRefused([...incomplete, ...readiness.refusals]);
+  // A resumed run must end the block of writes. Its plan still names what runs.
+  const running = isResumed ? [] : request.participant.refusalsOf({ primary, standby });
+  throwIfRefused([...incomplete, ...readiness.refusals, ...running]);
   // A resumed run compares the logs only once the mirror has caught up again.
   const { differences, proven } = isResumed ? { differences: [], proven: [] } : await checkLogs({ primary, standby, topics }, request);
   const unchecked = usersWithUncheckedPassword(standby);
