@@ -29,7 +29,7 @@ export const hostRoles = check({
               ? warn(
                   `${host.name}/${component}`,
                   'running',
-                  'is running, but the inventory does not have it here',
+                  'is running, but the inventory does not have it here, or the cluster is a standby',
                   remedy`Run ${ops.launch} to stop it. Its checkpoint stays.`,
                 )
               : warn(
