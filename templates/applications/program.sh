@@ -32,6 +32,15 @@ signal_all() {
   [ -n "$signalled" ]
 }
 
+# has_leftover READER: whether a process other than this script and its reader of stdin is alive.
+has_leftover() {
+  signal_all 0 || return 1
+  for member in $found; do
+    [ "$member" != $$ ] && [ "$member" != "$1" ] && process "$member" && [ "$state" != Z ] && return 0
+  done
+  return 1
+}
+
 # await SECONDS COMMAND...: returns false if COMMAND is still true after that time.
 await() {
   clock
@@ -66,9 +75,13 @@ case $1 in
     trap '' PIPE
     # A signal that arrives just before `wait` does not interrupt it, so it is repeated.
     { if read -r _ <&3; then signal=TERM; else signal=USR1; fi && while kill "-$signal" $$; do sleep 1; done; } >/dev/null 2>&1 &
+    reader=$!
     wait "$program" 2>/dev/null
     status=$?
     [ -z "$is_stopping" ] || status=143
+    if [ "$status" = 0 ] && has_leftover "$reader"; then
+      echo "fams-ops: the program has exited, so its other processes are stopped. If it is a daemon, run it in the foreground"
+    fi
     ! signal_all TERM || await "$grace" signal_all 0 || echo "fams-ops: killing the program, which has not ended $grace s after SIGTERM"
     kill_all
     exit "$status"

@@ -54,6 +54,14 @@ describe.skipIf(process.platform !== 'linux')('no process of a program is left',
   });
 
   it.each([
+    ['setsid sleep 300 & until [ "$(cat /proc/$!/comm)" = sleep ]; do :; done', expect.stringContaining('run it in the foreground')],
+    ['true', ''],
+  ])('after %s, and the log says if one was', async (program, log) => {
+    writeFileSync(join(dir, 'daemon.sh'), program);
+    expect(await script('run', 'daemon.sh', '2')).toMatchObject({ exitCode: 0, stdout: log });
+  });
+
+  it.each([
     ['it is stopped', '\n'],
     ['its launcher dies', ''],
   ])('when %s', async (_, input) => {
