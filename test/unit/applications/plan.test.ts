@@ -40,12 +40,16 @@ it.each([
   ['totals', HOSTS[1], { work: 'a.db' }, /has written a\.db on 10\.0\.0\.2.*applications\/totals on 10\.0\.0\.1/],
   ['totals', HOSTS[1], { code: 'data/t' }, /data\/t.*app-totals\.current\/code.*app-totals\.kept\/current\/code on 10\.0\.0\.1/],
   ['sums', HOSTS[0], { work: 'a.db' }, /sums has written a\.db.*If it was renamed to totals/],
+  ['totals', HOSTS[1], { work: 'a.db, chk' }, /has written a\.db on/],
+  ['totals', HOSTS[1], { work: 'chk' }, undefined],
+  ['sums', HOSTS[0], { work: 'chk' }, /sums has written chk/],
   ['totals', HOSTS[1], {}, undefined],
   ['totals', HOSTS[0], { work: 'a.db' }, undefined],
 ])('totals on 10.0.0.1 asks before it leaves behind what %s on %s has written: %j', (name, last, written, expected) => {
   const resolved = resolvedWith({ host: HOSTS[0] });
-  const { state } = applicationPathsOf(name, resolved.cluster, totalsOf(resolved).placed.instance.host);
-  const files = { [state]: fileOf(JSON.stringify({ state: 'running', pid: 1, at: '', written }), 0o600) };
+  const { state, work } = applicationPathsOf(name, resolved.cluster, totalsOf(resolved).placed.instance.host);
+  const queries = [{ name: 'query', batchId: 1, intervalMs: 0, checkpoint: `${work}/chk` }];
+  const files = { [state]: fileOf(JSON.stringify({ state: 'running', pid: 1, at: '', written, queries }), 0o600) };
   const facts = new Map(HOSTS.map((host) => [host, freshHost(host, host === last ? { applications: [`app-${name}`], files } : {})]));
   expect(writtenFileWarnings([totalsOf(resolved, facts)], resolved.cluster, facts)).toEqual(
     expected === undefined ? [] : [expect.stringMatching(expected)],

@@ -10,7 +10,7 @@ import { EARLIER_LAUNCHER, ONLY_STRUCTURED_QUERIES } from '../model/consequences
 import { applicationPathsOf } from '../model/paths.js';
 import { isOnDisk } from '../model/places.js';
 import { offsetsIn } from '../model/queries.js';
-import { parseApplicationState, textOnHost } from '../model/state.js';
+import { parseApplicationState, textOnHost, writtenBesidesCheckpoints } from '../model/state.js';
 import { checkpointsOf, isStandby, type ObservedHosts } from './checkpoints.js';
 import { clusterOfInstalled, installedApplicationsOf } from '../plan/installed.js';
 import { applicationOfPrincipal, certificateNameOf } from '../model/principals.js';
@@ -48,8 +48,8 @@ export function checkpointSourcesOf(observed: ObservedHosts): readonly Checkpoin
 function withWrittenFiles(source: CheckpointSource, { resolved: { cluster }, facts }: ObservedHosts): CheckpointSource {
   const { application } = source;
   const notes = cluster.hosts.flatMap((host) => {
-    const text = textOnHost(facts.get(host.name), applicationPathsOf(application, cluster, host).state);
-    const written = parseApplicationState(text ?? '')?.written;
+    const { state, work } = applicationPathsOf(application, cluster, host);
+    const written = writtenBesidesCheckpoints(parseApplicationState(textOnHost(facts.get(host.name), state) ?? ''), work);
     const names = [written?.work, written?.code].flatMap((one) => one ?? []).join(', ');
     return names === ''
       ? []

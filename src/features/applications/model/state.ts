@@ -65,6 +65,14 @@ export type ApplicationState = Readonly<z.infer<typeof stateSchema>>;
 
 export const parseApplicationState = (text: string): ApplicationState | null => stateSchema.safeParse(tryParseJson(text)).data ?? null;
 
+/** The written files without a query's checkpoint in the working directory, which a backup has and a move guards. */
+export function writtenBesidesCheckpoints(state: ApplicationState | null, workDir: string): ApplicationState['written'] {
+  if (state?.written?.work === undefined) return state?.written;
+  const { work, ...rest } = state.written;
+  const names = work.split(', ').filter((name) => !state.queries.some(({ checkpoint }) => checkpoint === `${workDir}/${name}`));
+  return names.length === 0 ? rest : { ...rest, work: names.join(', ') };
+}
+
 export function textOnHost(facts: HostFacts | undefined, path: string): string | null {
   const file = facts?.files[path];
   return file?.kind === 'file' ? file.text : null;

@@ -7,7 +7,7 @@ import { isServiceActive } from '../../../service-files/actions.js';
 import { baseDirOf } from '../../../service-files/paths.js';
 import { applicationPathsOf } from '../model/paths.js';
 import { resetCommandOf } from '../model/remedies.js';
-import { parseApplicationState, textOnHost } from '../model/state.js';
+import { parseApplicationState, textOnHost, writtenBesidesCheckpoints } from '../model/state.js';
 import type { AssignedHosts } from './assignments.js';
 import { stampOn, type DeployedApplication } from './deployed.js';
 import { applicationNameOf } from '../../../model/queries/applications.js';
@@ -137,9 +137,10 @@ export function writtenFileWarnings(deployed: readonly DeployedApplication[], cl
 
 function leftFileWarnings(name: string, host: Host, target: DeployedApplication, cluster: Cluster, facts: FactsByHost): readonly string[] {
   const paths = applicationPathsOf(name, cluster, host);
-  const written = parseApplicationState(textOnHost(facts.get(host.name), paths.state) ?? '')?.written;
+  const state = parseApplicationState(textOnHost(facts.get(host.name), paths.state) ?? '');
   const newHost = target.placed.instance.host.name;
   const newName = target.application.name;
+  const written = name === newName ? writtenBesidesCheckpoints(state, paths.work) : state?.written;
   const stop =
     name === newName
       ? 'If it needs them, first stop it'
