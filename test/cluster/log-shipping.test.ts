@@ -73,7 +73,7 @@ it('keeps a backlog while Kafka is down, and then delivers every line', async ()
   append(BACKLOG);
   const reportsOfBacklog = (): number => readFileSync(stats, 'utf8').match(/(?:omkafka queue|hot-list): \S+ size=\d{3}/g)?.length ?? 0;
   await expect.poll(reportsOfBacklog, { timeout: 120_000 }).toBeGreaterThan(REPORTS);
-  expect(readFileSync(stats, 'utf8').match(/^.* full=[1-9].*$/m)?.[0], 'a queue has overflowed').toBeUndefined();
+  expect(/^.* full=[1-9].*$/m.exec(readFileSync(stats, 'utf8'))?.[0], 'a queue has overflowed').toBeUndefined();
 
   const broker = await startBroker(port);
   const delivered = (): number =>

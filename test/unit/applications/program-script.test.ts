@@ -54,11 +54,13 @@ describe.skipIf(process.platform !== 'linux')('no process of a program is left',
   });
 
   it.each([
-    ['setsid sleep 300 & until [ "$(cat /proc/$!/comm)" = sleep ]; do :; done', expect.stringContaining('run it in the foreground')],
-    ['true', ''],
+    ['setsid sleep 300 & until [ "$(cat /proc/$!/comm)" = sleep ]; do :; done', /run it in the foreground/],
+    ['true', /^$/],
   ])('after %s, and the log says if one was', async (program, log) => {
     writeFileSync(join(dir, 'daemon.sh'), program);
-    expect(await script('run', 'daemon.sh', '2')).toMatchObject({ exitCode: 0, stdout: log });
+    const { exitCode, stdout } = await script('run', 'daemon.sh', '2');
+    expect(exitCode).toBe(0);
+    expect(stdout).toMatch(log);
   });
 
   it.each([
