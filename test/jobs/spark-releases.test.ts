@@ -28,6 +28,9 @@ const HOOKS = [
   'declares org/apache/spark/network/TransportContext.initializePipeline(Lio/netty/channel/socket/SocketChannel;',
 ];
 
+/** jsoup loads this adapter only if its optional dependency re2j is on the class path. */
+const OPTIONAL_CLASSES = 'broken fams/shaded/jsoup/helper/Re2jRegex';
+
 type Report = Readonly<Record<'broken' | 'overrides' | 'missingHooks', readonly string[]>>;
 
 async function link(version: string, omittedJar?: string): Promise<Report> {
@@ -43,7 +46,7 @@ async function link(version: string, omittedJar?: string): Promise<Report> {
     const { stdout } = await execa('java', args, { cwd, lines: true });
     const linesWith = (start: string): readonly string[] => stdout.filter((line) => line.startsWith(start));
     return {
-      broken: linesWith('broken '),
+      broken: linesWith('broken ').filter((line) => !line.startsWith(OPTIONAL_CLASSES)),
       overrides: linesWith('overrides '),
       missingHooks: HOOKS.filter((hook) => linesWith(hook).length === 0),
     };
