@@ -1,4 +1,4 @@
-// What the core knows about Spark and the streaming job, without I/O.
+// Re-exports the pure Spark and streaming functions that the core uses.
 export {
   activeCalculators,
   ageByHostClockMs,

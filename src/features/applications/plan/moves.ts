@@ -123,7 +123,7 @@ export function renameWarnings(deployed: readonly DeployedApplication[], cluster
   );
 }
 
-/** What a program has written, such as a database or a table, follows neither a move nor a rename. */
+/** Local files of an application, such as a database or a table, are not migrated when its host or name changes. */
 export function writtenFileWarnings(deployed: readonly DeployedApplication[], cluster: Cluster, facts: FactsByHost): readonly string[] {
   const installed = cluster.hosts.flatMap((host) => (facts.get(host.name)?.applications ?? []).map((component) => ({ host, component })));
   return deployed.flatMap((target) => {
