@@ -46,7 +46,7 @@ const inputOf = ({ topics, groups }: SimulatedCluster): Input => ({
 });
 
 export class ApplicationHistory {
-  service: Pick<ApplicationCheckpoint, 'isScheduled' | 'isWorking'> = { isScheduled: false, isWorking: false };
+  service: Partial<Pick<ApplicationCheckpoint, 'isScheduled' | 'isWorking' | 'isHostReachable'>> = { isScheduled: false, isWorking: false };
   private readonly oracle = new CountOracle();
   private readonly launcher = new ModelLauncher();
   private readonly world: World;
@@ -141,7 +141,7 @@ export class ApplicationHistory {
       });
       if (!isAborted) result = await world.failover(target);
     }
-    this.oracle.note({ 'refused for a schedule': result instanceof Error && result.message.includes('would go on running') });
+    this.oracle.note({ 'refused for a schedule': result instanceof Error && result.message.includes('go on running') });
     if (result instanceof Error) await world.failover(target, 'abort');
     else {
       this.live = world.producesOn = target;

@@ -66,6 +66,12 @@ it('refuses a failover while a scheduled application waits for its next run, alt
   expect(cases).not.toContain('copied');
 });
 
+it('refuses a failover while the host of a scheduled application is unreachable', async () => {
+  const history = new ApplicationHistory(1, false);
+  history.service = { isScheduled: true, isWorking: false, isHostReachable: false };
+  expect(await history.run([FAILOVER])).toContain('refused for a schedule');
+});
+
 it('fails over a scheduled application that is stopped', async () => {
   const history = new ApplicationHistory(1, false);
   history.service = { isScheduled: true, isWorking: false };

@@ -109,6 +109,7 @@ export function memoryCheckpointOf(host: MemoryHost, connection: HostConnection)
     mayHaveQueries: true,
     isWorking: false,
     isScheduled: false,
+    isHostReachable: true,
     current: site,
     next: site,
     markOutdated: () => send(markOutdated),

@@ -51,6 +51,7 @@ function checkpointOf(application: Application, observed: ObservedHosts): Applic
     mayHaveQueries: usesSpark(application) && sparkGenerationOf(cluster).hasStructuredStreaming,
     isWorking: cluster.hosts.some(isWorkingOn),
     isScheduled: application.everyMs !== null,
+    isHostReachable: facts.has(next.name),
     current: siteOf(application, current, observed),
     next: siteOf(application, next, observed),
     markOutdated: async () => {

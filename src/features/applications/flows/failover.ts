@@ -216,6 +216,15 @@ class Carrier {
 
 /** Between two runs its consumer group has no members, so the check of the groups misses it. */
 function scheduledErrors(sources: readonly ApplicationCheckpoint[], { primary: { member } }: Pair): readonly AppError[] {
+  const unobserved = sources.find(({ isScheduled, isHostReachable }) => isScheduled && !isHostReachable);
+  if (unobserved !== undefined)
+    return [
+      new AppError('RISK_REFUSED', `Application ${unobserved.name} may go on running on ${unobserved.next.host}, which is unreachable.`, {
+        todo: [
+          'Make that host reachable, and stop the application. If the host is lost, give the application another one in the inventory.',
+        ],
+      }),
+    ];
   const names = sources.filter(({ isScheduled, isWorking }) => isScheduled && isWorking).map(({ name }) => name);
   if (names.length === 0) return [];
   return [

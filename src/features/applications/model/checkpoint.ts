@@ -65,6 +65,8 @@ export interface ApplicationCheckpoint {
   readonly isWorking: boolean;
   /** Whether it has `every`. */
   readonly isScheduled: boolean;
+  /** Whether its host in the inventory was observed. If not, `isWorking` says nothing about that host. */
+  readonly isHostReachable: boolean;
   /** Where it has last run, or else `next`. */
   readonly current: CheckpointSite;
   /** Where `launch` starts it. */
