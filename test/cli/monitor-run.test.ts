@@ -1,7 +1,8 @@
 // The monitor's loop as a process, with a host that refuses connections and receivers on loopback.
 import { execFileSync } from 'node:child_process';
+import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { anyResult, runStep } from '../../src/features/monitor/live/steps.js';
+import { anyResult, runStep, type Step } from '../../src/features/monitor/live/steps.js';
 import { MockReceiver } from '../support/monitor/receiver.js';
 import { CLI_PATH, CliSandbox, type CliProcess } from './cli-process.js';
 
@@ -49,6 +50,13 @@ it('tells each receiver once, through an outage of one, kill -9 and an invalid i
   const status = await sandbox.run('monitor', 'status', '-i', 'fams.yaml');
   expect([status.code, status.stdout]).toEqual([3, expect.stringMatching(/failing: HTTP 503.*host\.ssh/s)]);
   expect(Number(execFileSync('ps', ['-o', 'rss=', '-p', String(first.child.pid)])) * 1024).toBeLessThan(100e6);
+  // A request that is still on its way would be accepted, and the killed monitor could not record that.
+  await new Promise<void>((resolve) => {
+    server.answer = () => {
+      resolve();
+      return null;
+    };
+  });
   first.child.kill('SIGKILL');
   expect((await first.ended).stderr + status.stdout).not.toContain('-token');
 
@@ -62,6 +70,23 @@ it('tells each receiver once, through an outage of one, kill -9 and an invalid i
   second.child.kill('SIGTERM');
   expect((await second.ended).code).toBe(0);
   expect((await sandbox.run('monitor', 'status', '-i', 'fams.yaml')).code).toBe(1);
+});
+
+it('sends nothing from a child process whose loop was killed, because the next start would repeat it', async () => {
+  const step: Step = {
+    kind: 'message',
+    receiver: { type: 'webhook', urlEnv: 'STEADY' },
+    message: { cluster: 'shop', machine: 'orphan', notices: [], remaining: [] },
+  };
+  const { signal } = await execa(process.execPath, [CLI_PATH, 'monitor', 'run', '--json', '-i', 'fams.yaml', '--step'], {
+    cwd: sandbox.dir,
+    env: { ...sandbox.env, ...env },
+    extendEnv: false,
+    input: `${JSON.stringify(step)}\n`,
+    detached: true,
+    reject: false,
+  });
+  expect([server.requests.filter(({ body }) => body.includes('orphan')).length, signal]).toEqual([0, 'SIGKILL']);
 });
 
 it('copies no directory off site that has lost its backup', async () => {

@@ -8,13 +8,16 @@ import type { StepError } from '../model/state.js';
 
 export async function performStep(options: FlowOptions): Promise<{ readonly value: object } | { readonly error: StepError }> {
   const input = createInterface({ input: process.stdin });
+  let step: Step | undefined;
   input.on('close', () => {
-    killGroup(process.pid, 'SIGINT');
+    // The loop has ended, so it cannot record that a message was accepted, and its next start would repeat it.
+    killGroup(process.pid, step?.kind === 'message' ? 'SIGKILL' : 'SIGINT');
     setTimeout(() => killGroup(process.pid, 'SIGKILL'), STOP_MS);
   });
   const request = await new Promise<string>((resolve) => input.once('line', resolve));
   try {
-    return { value: await perform(stepSchema.parse(JSON.parse(request)), { ...options, sink: () => undefined }) };
+    step = stepSchema.parse(JSON.parse(request));
+    return { value: await perform(step, { ...options, sink: () => undefined }) };
   } catch (thrown) {
     const { code, message, causes, problems, todo } = toAppError(thrown);
     const errors = problems.filter(({ severity }) => severity === 'error').slice(0, 3);
