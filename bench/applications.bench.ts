@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { it } from 'vitest';
 import { sendOrders, TOTALS, TOTALS_INVENTORY, TOTALS_SCRIPT, writeBesideInventory } from '../test/support/applications/totals.js';
+import { waitForCdsDumps } from '../test/support/bed/cds.js';
 import { describeCluster } from '../test/support/bed/cluster-fixture.js';
 import { KAFKA_4 } from '../test/support/bed/streaming-generations.js';
 import { BASE } from '../test/support/faults/faults.js';
@@ -54,6 +55,7 @@ describeCluster(
       await fams.bundle();
       await sendOrders(kcat);
       await fams.succeed('launch');
+      await waitForCdsDumps(bed, [1]);
       const byHand = async (): Promise<number> => {
         await sendOrders(kcat);
         const ms = await timeNextBatch(OWN_CHECKPOINT, () => void bed.user(1, ['sh', '-c', BY_HAND], { timeoutMs: DEADLINE_MS }));

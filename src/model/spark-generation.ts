@@ -18,6 +18,8 @@ export interface SparkGeneration {
   /** The config keys that Spark masters and workers accept under `config:` in the inventory. */
   readonly keys: ConfigKeyTable;
   readonly minJava: number;
+  /** Whether its services use class data sharing. */
+  readonly usesCds: boolean;
   /** The value of JDK_JAVA_OPTIONS, which a worker's executors inherit; null if this Java needs none. */
   readonly javaOptions: (java: JavaFacts) => string | null;
   /** Additional environment variables for the Spark services. */

@@ -1,8 +1,9 @@
-// Decides whether a running service has the planned files. Its supervisor hashes them byte by byte, but a new comment or another name for
-// the same Java must not cause a restart. Before such a change, the host therefore gets a record of what the service's fingerprint is
-// equivalent to. The record is a fact about two hashes, not about a process, so it stays true whenever a run is interrupted and whatever
-// has restarted since.
+// Decides whether a running service has the planned files. Its supervisor hashes them byte by byte, but a new comment, another name for
+// the same Java or class data sharing must not cause a restart. Before such a change, the host therefore gets a record of what the
+// service's fingerprint is equivalent to. The record is a fact about two hashes, not about a process, so it stays true whenever a run is
+// interrupted and whatever has restarted since.
 import type { PlacedInstance } from '../model/resolved.js';
+import { withoutCds } from './cds.js';
 import { withoutJavaHome } from './java-home.js';
 import type { Layout, PlannedFile, ServiceDefinition } from '../model/component.js';
 import type { HostFacts } from '../model/facts.js';
@@ -35,8 +36,8 @@ export const fingerprintRecordPath = ({ base, component }: ServiceDefinition): s
 export function isEquivalentChange({ path, text }: WatchedFile, service: Service, host: HostFacts): boolean {
   const deployed = textOf(path, host);
   if (deployed === null || deployed === text) return false;
-  const planned = withoutComments(path, text);
-  const current = withoutComments(path, deployed);
+  const planned = withoutCds(withoutComments(path, text));
+  const current = withoutCds(withoutComments(path, deployed));
   if (current === planned) return true;
   return /\.(?:run|before)$/.test(path) && withoutJavaHome(current) === withoutJavaHome(planned) && keepsItsJava(service, host);
 }

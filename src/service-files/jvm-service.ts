@@ -3,6 +3,7 @@ import { basename } from 'node:path/posix';
 import { quoteShellArg } from '../errors/shell-quote.js';
 import type { ComponentName } from '../model/cluster.js';
 import type { SoftwareInstallPaths, DataDir, Instance, PlannedFile, ServiceDefinition } from '../model/component.js';
+import { allowsCds, cdsLines, type CdsArchive } from './cds.js';
 import { fillTemplate, readTemplate } from './formats/templates.js';
 import { serviceJvmFlags, tmpDirFlag, withUserOptions } from './jvm.js';
 import type { HostDirs } from './paths.js';
@@ -26,6 +27,8 @@ export interface JvmService {
   /** Set for log4j 2, which has a different config format. */
   readonly log4j2?: true;
   readonly classPath: readonly string[];
+  /** Needs Java 17 or later. If `heap` is null, the caller must check `allowsCds`. */
+  readonly cds?: CdsArchive | undefined;
   /** The software archives that the service runs from; a change requires a restart. */
   readonly software: readonly SoftwareInstallPaths[];
   /** The data directories and the configuration file that names them; absent for a component without data. */
@@ -63,8 +66,9 @@ export function buildJvmService(
       hasOffsetSampler: jvm.sampledDirs !== undefined,
     },
     files: [
-      // The start script runs this script, so it is written first.
+      // The start script runs these scripts, so they are written first.
       script('service/java-home.sh', dirs),
+      ...(jvm.cds === undefined ? [] : [script('service/cds.sh', dirs)]),
       ...jvm.configFiles,
       jvm.log4j,
       ...preStart,
@@ -145,7 +149,8 @@ function startScript(instance: Instance, dirs: HostDirs, jvm: JvmService): strin
     `-D${jvm.log4j2 === true ? 'log4j2.configurationFile' : 'log4j.configuration'}=${fileUrl(jvm.log4j.path)}`,
   ];
   const program = ['-cp', jvm.classPath.join(':'), jvm.mainClass, ...jvm.arguments];
-  const words = [...options.map(quoteShellArg), ...(heap === null ? ['"$@"'] : []), ...program.map(quoteShellArg)];
+  const cds = heap === null || allowsCds(heap, instance.settings.jvmOptions ?? []) ? jvm.cds : undefined;
+  const words = [...options.map(quoteShellArg), ...(heap === null || cds !== undefined ? ['"$@"'] : []), ...program.map(quoteShellArg)];
   const environment = Object.entries(jvm.environment ?? {}).map(([name, value]) => `\nexport ${name}=${quoteShellArg(value)}`);
   return fillTemplate(readTemplate('service/jvm.run'), {
     component,
@@ -154,6 +159,7 @@ function startScript(instance: Instance, dirs: HostDirs, jvm: JvmService): strin
     logDir: quoteShellArg(dirs.log),
     before: jvm.preStart === undefined ? '' : `. ${quoteShellArg(jvm.preStart.path)}\n`,
     started: saveConfigLines(instance, dirs, jvm),
+    cds: cds === undefined ? '' : cdsLines(component, dirs, cds),
     javaHome: javaHomeExpression(java, dirs),
     arguments: words.join(' \\\n  '),
   });

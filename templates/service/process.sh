@@ -1,4 +1,4 @@
-# Process tracking, pid file locks and the fingerprint of a service's files. Sourced by supervise.sh, service.sh and marks.sh.
+# Process tracking, pid file locks and the fingerprint of a service's files. Sourced by supervise.sh, service.sh, marks.sh and cds.sh.
 
 read -r boot </proc/sys/kernel/random/boot_id
 # The second line of a supervisor's pid file; provision replaces a supervisor that has another. facts-services.sh has the same value.
@@ -22,10 +22,14 @@ lives() {
   [ "$owner_boot" = "$boot" ] && process "$owner" && [ "$start" = "$owner_start" ] && [ "$state" != Z ] && [ "$state" != X ]
 }
 
-# end_marks: stops the offset sampler (marks.sh). A sampler that is stuck on a failed disk cannot be killed, but is harmless.
-end_marks() {
+# end_marks, end_cds: stop the service's offset sampler (marks.sh) and its dump of a CDS archive (cds.sh).
+end_marks() { end_process "$run.marks.pid"; }
+end_cds() { end_process "$run.cds.pid"; }
+
+# end_process FILE: a process that is stuck on a failed disk cannot be killed, so this gives up after five seconds.
+end_process() {
   tries=0
-  while lives "$run.marks.pid" && [ "$tries" -lt 50 ]; do
+  while lives "$1" && [ "$tries" -lt 50 ]; do
     if [ "$tries" -lt 30 ]; then kill -TERM "$owner"; else kill -KILL "$owner"; fi 2>/dev/null
     tries=$((tries + 1))
     sleep 0.1 2>/dev/null || sleep 1

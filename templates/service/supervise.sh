@@ -282,6 +282,7 @@ finish() {
 
 leave() {
   end_marks
+  end_cds
   lives "$run.child" || rm -f "$run.child"
   rm -f "$run.pid" "$run.retry" "$run.waits" "$run.failing"
   exit "$1"

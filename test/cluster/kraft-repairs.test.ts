@@ -31,7 +31,7 @@ describeCluster('a single-host Kafka 4 cluster', { hosts: 1, generation: KAFKA_4
     await kcat.produce('orders', RECORDS);
   });
 
-  it("runs on the test bed's AppCDS archive, which a JVM would ignore silently", async () => {
+  it("starts on the test bed's AppCDS archive, which a JVM would ignore silently", async () => {
     expect(await onHost('read -r pid _ <.fams-ops/fams/run/kafka.child; cat /proc/$pid/maps')).toContain('/etc/jvm-classes.jsa');
   });
 

@@ -6,7 +6,7 @@ export { driverUiPortRange, sparkAppPortProperties, sparkAppPortRange, sparkDriv
 export { sparkAuthJavaAgentFlag, sparkSecretFileOf, uiAllowListFile } from './spark/authentication.js';
 export { UTF8_JVM_OPTIONS } from './spark/encoding.js';
 export { masterUrl, sparkBaseEnvironment, sparkEnvironment, sparkScratchDir } from './spark/paths.js';
-export { JOBS_JAR, sparkBundle, sparkInstallDirs, sparkJarsClasspath, streamingJobsBundle } from './spark/software.js';
+export { JOBS_JAR, sparkBundle, sparkCdsArchive, sparkInstallDirs, sparkJarsClasspath, streamingJobsBundle } from './spark/software.js';
 export { sparkGenerationOf, supportedSparkVersions } from './spark/generations.js';
 export { minPythonOf, namedSparkReleaseOf, perSparkRelease, sparkMinorOf } from './spark/releases.js';
 export { streamingSpecsFor } from './specs.js';

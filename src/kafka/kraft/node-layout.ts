@@ -112,6 +112,7 @@ export function kraftNodeLayout(spec: ComponentSpec, instance: Instance, resolve
     log4j: confFile(`${component}-log4j2.properties`, log4jProperties(instance)),
     log4j2: true,
     classPath: [classPathOf(software), ...oauth.software.map(({ dir }) => `${dir}/*`)],
+    cds: { name: 'kafka', classPath: [classPathOf(software)] },
     software: bundles,
     logs: [`${component}.log`, `${component}.out`],
   });

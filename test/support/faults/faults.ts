@@ -6,7 +6,7 @@ import { DEFAULT_GENERATION, type StreamingGeneration } from '../bed/streaming-g
 import { waitUntil } from '../runner/wait-until.js';
 
 export type Component =
-  'kafka' | 'zookeeper' | 'controller' | 'spark-master' | 'spark-worker' | 'calculator' | 'producer' | `app-${string}`;
+  'kafka' | 'zookeeper' | 'controller' | 'connect' | 'spark-master' | 'spark-worker' | 'calculator' | 'producer' | `app-${string}`;
 
 const HOME = '/home/fams';
 export const BASE = `${HOME}/.fams-ops/fams`;

@@ -62,6 +62,7 @@ export const TIERS: Readonly<Record<Tier, readonly string[]>> = {
     'unit/kafka/kraft/plan/listener-certificates',
     'unit/plan/replicas/racks',
     'unit/run/pki',
+    'unit/service-files/cds-archive',
     'unit/service-files/formats/properties',
     'unit/service-files/supervise',
     'unit/support/tiers',

@@ -58,7 +58,9 @@ describe('withoutComments', () => {
         .replace('controller.quorum.request.timeout.ms=1000\nbroker.heartbeat.interval.ms=1000\n', '')
         // Another way to name the same Java restarts nothing; see java-home.test.ts.
         .replace('JAVA_HOME=${javaHome} || exit 1\nexport JAVA_HOME\n', '')
-        .replace('"$JAVA_HOME/bin/java"', '${java}');
+        .replace('"$JAVA_HOME/bin/java"', '${java}')
+        // Neither does class data sharing; see cds.test.ts.
+        .replace('${cds}', '');
       expect(withoutComments(name, template), path).toBe(withoutComments(name, git('show', `${RELEASE}:templates/${path}`)));
     }
   });

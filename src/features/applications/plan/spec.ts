@@ -6,6 +6,7 @@ import type { Cluster } from '../../../model/cluster.js';
 import type { ComponentSpec, Instance, Layout, PlannedFile, ResolvedInstances } from '../../../model/component.js';
 import { applicationComponentOf, applicationNameOf, type ApplicationComponent } from '../../../model/queries/applications.js';
 import { KAFKA_COMPONENT } from '../../../model/queries/instances.js';
+import { allowsCds } from '../../../service-files/cds.js';
 import { fillTemplate, readTemplate } from '../../../service-files/formats/templates.js';
 import { buildJvmService } from '../../../service-files/jvm-service.js';
 import { baseDirLayout, hostDirsOf } from '../../../service-files/paths.js';
@@ -91,6 +92,8 @@ function layoutOf(application: Application, instance: Instance, resolved: Resolv
   const subject = { application, instance, resolved, program, access };
   const settings = clusterSettingsFile(subject);
   const { suffix, log4j2 } = spark.sparkGenerationOf(cluster).logging;
+  // A variable such as JAVA_TOOL_OPTIONS has options too.
+  const usesCds = isSpark && allowsCds(application.memory, [...application.jvmOptions, ...Object.values(application.env)]);
   const { service, files } = buildJvmService(instance, dirs, {
     mainClass: 'fams.application.Launcher',
     heap: null,
@@ -106,6 +109,7 @@ function layoutOf(application: Application, instance: Instance, resolved: Resolv
       ...(program.s3 ? [`${program.s3.dir}/*`] : []),
       ...(isSpark ? [`${paths.run}.current/code/${LOCAL_JARS_DIR}/*`, `${paths.run}.current/packages/*`] : []),
     ],
+    cds: usesCds ? spark.sparkCdsArchive(instance, resolved) : undefined,
     software: program.all,
     environment: environmentOf(subject),
     logs: [`${component}.log`, `${component}.out`],

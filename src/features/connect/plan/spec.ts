@@ -62,6 +62,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
   const { certificate, truststore } = mtlsClientConfig(CONNECT, instance, resolved);
   const restCertificate = `${dirs.conf}/connect-rest.pem`;
   const config = workerConfig(instance, resolved, plugins);
+  const classPath = [`${runtime.dir}/libs/*`, `${extension.dir}/*`];
   const { service, files } = buildJvmService(instance, dirs, {
     mainClass: 'fams.connect.Worker',
     flags: [...exporter.flags, '-Dlog4j2.logEventFactory=fams.connect.LogEvents'],
@@ -70,7 +71,8 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
     configFiles: [config, ...exporter.configFiles],
     log4j: { path: `${dirs.conf}/connect-log4j2.properties`, text: readTemplate('connect/log4j2.properties'), mode: 0o644 },
     log4j2: true,
-    classPath: [`${runtime.dir}/libs/*`, `${extension.dir}/*`],
+    classPath,
+    cds: { name: CONNECT, classPath },
     software: bundles,
     logs: ['connect.log', 'connect.out'],
     stopMs: 120_000,

@@ -19,7 +19,7 @@ import {
 import { sparkAppPortProperties, driverUiPortRange, sparkAppPortRange } from '../spark/application-ports.js';
 import { DRIVER_UI_PORT, sparkInventorySection } from '../spark/section.js';
 import { sparkGenerationOf } from '../spark/generations.js';
-import { JOBS_JAR, streamingJobsBundle, sparkInstallDirs, sparkJarsClasspath, sparkBundle } from '../spark/software.js';
+import { JOBS_JAR, streamingJobsBundle, sparkInstallDirs, jobsClassPath, sparkCdsArchive, sparkBundle } from '../spark/software.js';
 import { readTemplate } from '../../../service-files/formats/templates.js';
 import { HOT_LIST_JOB, hotListJobGroupId } from '../../../model/queries/jobs.js';
 import { HOT_LIST_SNAPSHOT_TOPIC } from '../../../model/queries/internal-topics.js';
@@ -90,7 +90,8 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
     heap: driverMemory,
     configFiles: [properties, ...site.files, ...jobClientConfigFiles(client), uiAllowListFile(instance, resolved)],
     ...sparkLogConfig(HOT_LIST_JOB, places, resolved),
-    classPath: [jar, sparkJarsClasspath(instance, resolved)],
+    classPath: jobsClassPath(instance, resolved),
+    cds: sparkCdsArchive(instance, resolved),
     software: [spark, jobs],
     environment: sparkEnvironment(instance, resolved, places, spark.dir),
     logs: ['calculator.out', 'calculator.log'],

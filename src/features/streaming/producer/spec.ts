@@ -9,7 +9,7 @@ import { clientCaFiles, clientCertificates, clientConfigFlags, jobClientConfigFi
 import { sparkLogConfig } from '../spark/paths.js';
 import { sparkInventorySection } from '../spark/section.js';
 import { sparkGenerationOf } from '../spark/generations.js';
-import { JOBS_JAR, streamingJobsBundle, sparkJarsClasspath, sparkBundle } from '../spark/software.js';
+import { streamingJobsBundle, jobsClassPath, sparkCdsArchive, sparkBundle } from '../spark/software.js';
 import { readTemplate } from '../../../service-files/formats/templates.js';
 import { sparkAppPortRange } from '../spark/application-ports.js';
 
@@ -44,7 +44,8 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
     heap: PRODUCER_HEAP,
     configFiles: [properties, ...jobClientConfigFiles(client)],
     ...sparkLogConfig(PRODUCER_JOB, places, resolved),
-    classPath: [`${jobs.dir}/${JOBS_JAR}`, sparkJarsClasspath(instance, resolved)],
+    classPath: jobsClassPath(instance, resolved),
+    cds: sparkCdsArchive(instance, resolved),
     software: [spark, jobs],
     logs: ['producer.out', 'producer.log'],
     stopMs: 60_000,

@@ -1,5 +1,6 @@
 import type { SoftwareVersions, SparkSoftware } from '../../../model/cluster.js';
 import type { SoftwareInstallPaths, Instance, ResolvedInstances } from '../../../model/component.js';
+import type { CdsArchive } from '../../../service-files/cds.js';
 import { planBundleInstall, hostDirsOf } from '../../../service-files/paths.js';
 import { sparkGenerationOf } from './generations.js';
 
@@ -18,3 +19,12 @@ export const streamingJobsBundle = (instance: Instance, resolved: ResolvedInstan
   planBundleInstall('jobs', instance, resolved, `${hostDirsOf(resolved.cluster, instance.host).base}/jobs`);
 
 export const JOBS_JAR = 'fams-jobs.jar';
+
+export const jobsClassPath = (instance: Instance, resolved: ResolvedInstances): readonly string[] => [
+  `${streamingJobsBundle(instance, resolved).dir}/${JOBS_JAR}`,
+  sparkJarsClasspath(instance, resolved),
+];
+
+/** It has no classes of an application, so it outlasts their updates. */
+export const sparkCdsArchive = (instance: Instance, resolved: ResolvedInstances): CdsArchive | undefined =>
+  sparkGenerationOf(resolved.cluster).usesCds ? { name: 'spark', classPath: jobsClassPath(instance, resolved) } : undefined;

@@ -54,6 +54,7 @@ export const spark13Generation: SparkGeneration = {
     javaOptions: submittedJavaOptions,
   },
   hasLegacyClient: true,
+  usesCds: false,
   brokerPort: 'broker',
   clientFilesOf: () => null,
 };

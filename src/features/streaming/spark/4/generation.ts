@@ -42,6 +42,7 @@ export const spark4Generation: SparkGeneration = {
   consoleLog: '-Dlog4j2.configurationFile=submitted-log4j2.properties',
   submitted: { listeners: ['fams.streaming.ProgramListener'], sharesFiles: false, scala: '2.13', javaOptions: () => [] },
   hasLegacyClient: false,
+  usesCds: true,
   brokerPort: INTERNAL_LISTENER.port,
   clientFilesOf: mtlsClientConfig,
 };

@@ -9,7 +9,7 @@ import { sparkLogConfig, webUiBindAddress, sparkScratchDir, sparkEnvironment, SP
 import { perSparkRelease } from '../releases.js';
 import { sparkInventorySection } from '../section.js';
 import { sparkGenerationOf } from '../generations.js';
-import { streamingJobsBundle, sparkInstallDirs, sparkJarsClasspath, sparkBundle } from '../software.js';
+import { streamingJobsBundle, sparkInstallDirs, sparkCdsArchive, sparkJarsClasspath, sparkBundle } from '../software.js';
 import { sparkAppPortRange } from '../application-ports.js';
 
 export const sparkMasterSpec: StreamingComponentSpec = {
@@ -31,6 +31,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
   const config = { ...settings.config, ...recoveryConfig(resolved, recovery), 'spark.master.rest.enabled': 'false' };
   const { hostOption } = sparkGenerationOf(resolved.cluster);
   const port = portOf(instance, 'master');
+  const cds = sparkCdsArchive(instance, resolved);
   const { service, files } = buildJvmService(instance, places, {
     mainClass: 'org.apache.spark.deploy.master.Master',
     flags: [JIT_C1_ONLY_FLAG, ...Object.entries(config).map(([key, value]) => `-D${key}=${value}`)],
@@ -38,7 +39,8 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
     heap: settings.heap,
     configFiles: [uiAllowListFile(instance, resolved)],
     ...sparkLogConfig(SPARK_MASTER, places, resolved),
-    classPath: [sparkJarsClasspath(instance, resolved)],
+    classPath: cds?.classPath ?? [sparkJarsClasspath(instance, resolved)],
+    cds,
     software: [software, jobs],
     environment: sparkEnvironment(instance, resolved, places, software.dir),
     logs: ['spark-master.log', 'spark-master.out'],

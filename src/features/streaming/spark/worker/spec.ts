@@ -10,7 +10,7 @@ import { clientCaFiles, clientCertificates, jobClientConfigFiles } from '../kafk
 import { sparkLogConfig, masterUrl, webUiBindAddress, sparkScratchDir, sparkEnvironment, SPARK_MASTER, SPARK_WORKER } from '../paths.js';
 import { sparkInventorySection } from '../section.js';
 import { sparkGenerationOf } from '../generations.js';
-import { JOBS_JAR, streamingJobsBundle, sparkInstallDirs, sparkJarsClasspath, sparkBundle } from '../software.js';
+import { streamingJobsBundle, sparkInstallDirs, jobsClassPath, sparkCdsArchive, sparkBundle } from '../software.js';
 import { sparkAppPortRange } from '../application-ports.js';
 import { quoteShellArg } from '../../../../errors/shell-quote.js';
 import { fillTemplate, readTemplate } from '../../../../service-files/formats/templates.js';
@@ -58,7 +58,8 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
     configFiles: [uiAllowListFile(instance, resolved)],
     ...sparkLogConfig(SPARK_WORKER, places, resolved),
     // The jobs jar comes first to override Spark's FileAppender class with one that lets executors survive a full disk.
-    classPath: [`${jobs.dir}/${JOBS_JAR}`, sparkJarsClasspath(instance, resolved)],
+    classPath: jobsClassPath(instance, resolved),
+    cds: sparkCdsArchive(instance, resolved),
     software: [software, jobs],
     environment: sparkEnvironment(instance, resolved, places, software.dir),
     logs: ['spark-worker.log', 'spark-worker.out'],
