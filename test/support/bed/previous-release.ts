@@ -5,8 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import semver from 'semver';
 import { z } from 'zod';
-import type { Availability, Bed } from './bed.js';
-import { LATE_BATCHES, Fams } from './fams.js';
+import type { Availability } from './bed.js';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 
@@ -47,15 +46,4 @@ export function buildRelease(commit: string, folder: string): string {
   for (const script of scripts.filter((path) => existsSync(path)))
     execFileSync(process.execPath, [script], { cwd: folder, stdio: 'ignore' });
   return join(folder, 'bin', 'run.js');
-}
-
-/** Provisions and launches the inventory of `fams` with an earlier release. @returns that release */
-export async function deployWithRelease(commit: string, bed: Bed, fams: Fams): Promise<Fams> {
-  const program = buildRelease(commit, join(bed.dir, 'release'));
-  // The test bed cannot reach a Maven repository.
-  execFileSync(process.execPath, [program, 'bundle', '-i', fams.inventory], { stdio: 'ignore' });
-  const release = new Fams(bed, 'fams', program);
-  await release.succeed('provision');
-  await release.succeedDespite(LATE_BATCHES, 'launch');
-  return release;
 }

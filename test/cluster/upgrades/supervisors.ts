@@ -1,14 +1,11 @@
 // A cluster of either Kafka generation that was built by fams-ops 0.5.0 gets new comments and new supervisors, which cause no restart.
-import { execFileSync } from 'node:child_process';
-import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
-import { describeRun, Fams } from '../support/bed/fams.js';
-import { CONFIG } from '../support/faults/faults.js';
-import { buildRelease, releaseAvailable } from '../support/bed/previous-release.js';
-import { waitUntil } from '../support/runner/wait-until.js';
+import type { ClusterOptions } from '../../support/bed/cluster-fixture.js';
+import { describeRun } from '../../support/bed/fams.js';
+import { CONFIG } from '../../support/faults/faults.js';
+import { waitUntil } from '../../support/runner/wait-until.js';
+import { type Scenario } from './suite.js';
 
-const RELEASE = '6872b38e';
 /** With two brokers, producers stop when one is down. */
 const TWO_BROKERS = ['kafka.topic-settings'];
 
@@ -16,24 +13,18 @@ const options: ClusterOptions = {
   hosts: 2,
   rootfs: 'systemd',
   inventory: { hosts: [1, { address: 2, roles: ['kafka'] }], streaming: false },
-  deploy: 'nothing',
-  needs: releaseAvailable(RELEASE),
 };
 
-describeGenerations('upgrade from 0.5.0', options, ({ bed, generation, fams }) => {
+const tests: Scenario['tests'] = ({ bed, generation, fams }, upgrade) => {
   const services = async () => (await fams.run('status')).result.services.map(({ state, pid, supervisor }) => ({ state, pid, supervisor }));
   const plannedKinds = async (): Promise<readonly string[]> => (await fams.run('plan')).result.actions.map(({ kind }) => kind);
 
   beforeAll(async () => {
-    const program = buildRelease(RELEASE, join(bed.dir, 'release'));
     // Host 1 runs its supervisors as systemd units, and host 2 as detached processes.
     await waitUntil('logind', 120_000, async () => (await bed.exec(1, ['loginctl', 'enable-linger', 'fams'])).code === 0 || 'not ready');
-    // The test bed cannot reach a Maven repository.
-    execFileSync(process.execPath, [program, 'bundle', '-i', fams.inventory], { stdio: 'ignore' });
-    await new Fams(bed, 'fams', program).succeedDespite(TWO_BROKERS, 'provision');
+    await (await upgrade.build()).succeedDespite(TWO_BROKERS, 'provision');
   });
 
-  // The brokers of Kafka 4 restart for the timeouts and the log settings of 0.9.0.
   it('provision rewrites the comments and replaces the supervisors, and restarts only the brokers of Kafka 4', async () => {
     const kept = generation.voter === 'zookeeper' ? 3 : 1;
     const before = await services();
@@ -44,8 +35,8 @@ describeGenerations('upgrade from 0.5.0', options, ({ bed, generation, fams }) =
         .toSorted()
         .toReversed(),
     ).toEqual(before.map((_, i) => (i < kept ? 'service-supervisor' : 'service-restart')));
-    await fams.succeedDespite(TWO_BROKERS, 'provision', ...(kept === 1 ? ['--allow', 'min-isr'] : []));
-    expect([(await services()).slice(0, kept), await plannedKinds()]).toEqual([before.slice(0, kept), []]);
+    await upgrade.provision(TWO_BROKERS, 'min-isr');
+    expect((await services()).slice(0, kept)).toEqual(before.slice(0, kept));
     expect((await bed.user(2, ['cat', CONFIG])).stdout).toContain('# --- Durability');
     expect((await fams.run('verify', '--only', 'host.config,host.service,host.boot')).code).toBe(0);
   });
@@ -62,4 +53,6 @@ describeGenerations('upgrade from 0.5.0', options, ({ bed, generation, fams }) =
     expect(after.slice(1).filter(({ pid }) => before.some((old) => old.pid === pid))).toEqual([]);
     expect(after.map(({ state }) => state)).toEqual(Array(3).fill('running'));
   });
-});
+};
+
+export const SUPERVISORS: Scenario = { options: () => options, tests };

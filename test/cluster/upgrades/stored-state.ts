@@ -2,17 +2,16 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
-import { EXPIRE_ORDERS, Orders } from '../support/applications/orders.js';
-import { TOTALS, TOTALS_SCRIPT, writeBesideInventory } from '../support/applications/totals.js';
-import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
-import { LATE_BATCHES } from '../support/bed/fams.js';
-import { hostsWith, STREAMING_ROLES } from '../support/bed/inventory.js';
-import { deployWithRelease, releaseAvailable } from '../support/bed/previous-release.js';
-import { KAFKA_4, TOPIC, type StreamingGeneration } from '../support/bed/streaming-generations.js';
-import { clientCertificate } from '../support/clients/kafka-4-client.js';
-import { midnightIn } from '../support/runner/midnight.js';
+import { EXPIRE_ORDERS, Orders } from '../../support/applications/orders.js';
+import { TOTALS, TOTALS_SCRIPT, writeBesideInventory } from '../../support/applications/totals.js';
+import type { ClusterOptions } from '../../support/bed/cluster-fixture.js';
+import { LATE_BATCHES } from '../../support/bed/fams.js';
+import { hostsWith, STREAMING_ROLES } from '../../support/bed/inventory.js';
+import { KAFKA_4, TOPIC, type StreamingGeneration } from '../../support/bed/streaming-generations.js';
+import { clientCertificate } from '../../support/clients/kafka-4-client.js';
+import { midnightIn } from '../../support/runner/midnight.js';
+import { BEFORE_LAUNCH, DEPLOY_MS, type Scenario } from './suite.js';
 
-const RELEASE = '7a265f4d';
 const PATIENCE = { timeout: 300_000, interval: 2000 };
 const listSchema = z.object({ top: z.array(z.object({ page: z.string(), clicks: z.number() })) });
 
@@ -32,12 +31,10 @@ const options = (generation: StreamingGeneration): ClusterOptions => ({
       applications: [{ ...TOTALS, cores: 1 }],
     }),
   },
-  deploy: 'nothing',
   timeout: 900_000,
-  needs: releaseAvailable(RELEASE),
 });
 
-describeGenerations('upgrade from 0.9.0', options, ({ bed, generation, fams, faults, kcat }) => {
+const tests: Scenario['tests'] = ({ bed, generation, fams, faults, kcat }, upgrade) => {
   const hasApplication = generation === KAFKA_4;
   const backup = join(bed.home, 'backup');
   const orders = new Orders();
@@ -61,9 +58,9 @@ describeGenerations('upgrade from 0.9.0', options, ({ bed, generation, fams, fau
       await orders.expectTotals(async () => (await kcat.records('totals')).map(({ key, payload }) => `${key ?? ''}=${payload ?? ''}`));
   }
 
-  it('0.9.0 publishes a hot list, runs the application and makes a backup', { timeout: 1_800_000 }, async () => {
+  it('0.9.0 publishes a hot list, runs the application and makes a backup', { timeout: DEPLOY_MS }, async () => {
     writeBesideInventory(fams, TOTALS.file, TOTALS_SCRIPT);
-    const release = await deployWithRelease(RELEASE, bed, fams);
+    const release = await upgrade.deploy();
     await fams.bundle();
     if (hasApplication) await clientCertificate(bed);
     await Promise.all([expectPublishedViews(), expectExactTotals()]);
@@ -77,8 +74,8 @@ describeGenerations('upgrade from 0.9.0', options, ({ bed, generation, fams, fau
 
   it('provision restarts nothing', async () => {
     const before = await fams.processes();
-    await fams.succeedDespite([...LATE_BATCHES, 'host.config', 'host.bundle'], 'provision');
-    expect([await fams.processes(), (await fams.run('plan')).result.actions]).toEqual([before, []]);
+    await upgrade.provision(BEFORE_LAUNCH);
+    expect(await fams.processes()).toEqual(before);
   });
 
   it("launch keeps the hot list's totals and the application's state", async () => {
@@ -91,4 +88,6 @@ describeGenerations('upgrade from 0.9.0', options, ({ bed, generation, fams, fau
     await fams.succeed('restore', backup, '--topics', 'orders', '--as', 'restored', '--yes');
     expect((await kcat.consume('restored')).map(Number).toSorted((a, b) => a - b)).toEqual([...Array(orders.count).keys()]);
   });
-});
+};
+
+export const STORED_STATE: Scenario = { options, tests };

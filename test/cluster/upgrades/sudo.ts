@@ -1,13 +1,11 @@
 // A cluster that fams-ops 0.8.0 runs through sudo keeps its records, and its calculator its totals, also with the keys for a real site.
 import { beforeAll, expect, it } from 'vitest';
-import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
-import { LATE_BATCHES } from '../support/bed/fams.js';
-import { hostsWith, STREAMING_ROLES } from '../support/bed/inventory.js';
-import { deployWithRelease, releaseAvailable } from '../support/bed/previous-release.js';
-import { TOPIC, type StreamingGeneration } from '../support/bed/streaming-generations.js';
-import { listed, recount } from '../support/clients/recount.js';
+import type { ClusterOptions } from '../../support/bed/cluster-fixture.js';
+import { LATE_BATCHES } from '../../support/bed/fams.js';
+import { hostsWith, STREAMING_ROLES } from '../../support/bed/inventory.js';
+import { TOPIC, type StreamingGeneration } from '../../support/bed/streaming-generations.js';
+import { BEFORE_LAUNCH, type Scenario } from './suite.js';
 
-const RELEASE = '59f59ff6';
 const ADD_ADMIN = `
   useradd -m -s /bin/bash -p '*' admin; cp -r /home/fams/.ssh /home/admin; chown -R admin /home/admin
   echo 'admin ALL=(fams) NOPASSWD: ALL' >/etc/sudoers.d/admin`;
@@ -21,12 +19,10 @@ const options = ({ voter }: StreamingGeneration): ClusterOptions => ({
     hosts: hostsWith([voter, 'kafka'], [STREAMING_ROLES]),
     streaming: { producer: { every: '200ms', messages: [20, 40] }, calculator: { top: 200, interval: '2s', cores: 1 } },
   },
-  deploy: 'nothing',
   timeout: 600_000,
-  needs: releaseAvailable(RELEASE),
 });
 
-describeGenerations('upgrade from 0.8.0', options, ({ bed, generation, fams, faults, stream }) => {
+const tests: Scenario['tests'] = ({ fams, faults, stream }, upgrade) => {
   async function launchIn(zone: string): Promise<void> {
     await fams.writeInventory({
       streaming: {
@@ -39,29 +35,17 @@ describeGenerations('upgrade from 0.8.0', options, ({ bed, generation, fams, fau
 
   beforeAll(async () => {
     await faults.root(1, ['sh', '-ec', ADD_ADMIN]);
-    await deployWithRelease(RELEASE, bed, fams);
+    await upgrade.deploy();
   }, 600_000);
 
   it('provision restarts only the broker of Kafka 4, under the running calculator', async () => {
-    const before = await fams.processes();
-    const restarts = generation.voter === 'controller' ? ['kafka'] : [];
-    await fams.succeedDespite(
-      [...LATE_BATCHES, 'host.config', 'host.bundle'],
-      'provision',
-      ...restarts.flatMap(() => ['--allow', 'downtime']),
-    );
-    const changed = (await fams.processes()).filter((line) => !before.includes(line)).map((line) => line.split(' ')[1]);
-    expect(changed.filter((component) => ['kafka', generation.voter].includes(component ?? ''))).toEqual(restarts);
-    expect((await fams.run('plan')).result.actions).toEqual([]);
+    await upgrade.provision(BEFORE_LAUNCH, 'downtime');
   });
 
   it('keeps the totals of the samples', async () => {
     const { epoch } = await stream.listOf('samples', ({ records }) => records > 0 || 'none');
     await launchIn('UTC');
-    const document = await stream.caughtUp();
-    const lines = await stream.kcat.consume(TOPIC);
-    expect(document.epoch).toBeGreaterThan(epoch);
-    expect([document.records, document.malformed, listed(document)]).toEqual([lines.length, 0, recount(lines)]);
+    expect(await upgrade.expectTotals()).toBeGreaterThan(epoch);
   });
 
   it('counts current records after a change to a zone with an earlier date', async () => {
@@ -71,4 +55,6 @@ describeGenerations('upgrade from 0.8.0', options, ({ bed, generation, fams, fau
     const { day, top } = await stream.caughtUp();
     expect([day, top[0]?.page]).toEqual([new Date(Date.now() - 12 * 3_600_000).toISOString().slice(0, 10), '/now']);
   });
-});
+};
+
+export const SUDO: Scenario = { options, tests };
