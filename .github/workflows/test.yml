@@ -1,4 +1,4 @@
-# On each push and pull request: `.ci/run` on Debian, and `npm test` on macOS.
+# On each push and pull request: the shards of `.ci/run` on Debian, and `npm test` on macOS.
 # Each night or on request: the shards of `npm run test:full`, and an audit of the runtime dependencies.
 name: test
 
@@ -26,6 +26,7 @@ jobs:
       matrix:
         # The oldest supported release, and the current LTS.
         node: [20, lts]
+        shard: [1, 2, 3, 4]
     container:
       image: node:${{ matrix.node }}-bookworm
       # The test bed needs root and namespaces. Its overlay file systems cannot be written to the container's own overlay, hence the volume.
@@ -37,7 +38,7 @@ jobs:
           fetch-depth: 0
       # The runner's user owns the clone, so git would refuse it to root.
       - run: git config --global --add safe.directory '*'
-      - run: .ci/run
+      - run: .ci/run --shard ${{ matrix.shard }}/4
 
   macos:
     if: github.event_name == 'push' || github.event_name == 'pull_request'
@@ -79,6 +80,11 @@ jobs:
         with:
           init-shell: none
           micromamba-binary-path: /usr/local/bin/micromamba
+      # The suites for both Kafka generations alternate between them. A run on request has both.
+      - if: github.event_name == 'schedule'
+        run: |
+          if [ $(($(date +%s) / 86400 % 2)) = 0 ]; then generation=0.8; else generation=4; fi
+          echo "FAMS_OPS_TEST_GENERATION=$generation" >>"$GITHUB_ENV"
       - run: .ci/run --shard ${{ matrix.shard }}/${{ strategy.job-total }}
         env:
           FAMS_OPS_FULL: '1'

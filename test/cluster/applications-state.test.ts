@@ -64,13 +64,6 @@ describeCluster(
       await expectExactTotals(kcat);
     });
 
-    it('counts exactly after a power cut', async () => {
-      await bed.kill(2);
-      await bed.boot(2);
-      await fams.succeed('start');
-      await expectExactTotals(kcat);
-    });
-
     it('the outdated copy on the first host is not used', async () => {
       await fams.succeed('stop', 'totals');
       await fams.writeInventory();

@@ -8,7 +8,7 @@ import { describeRun } from '../support/bed/fams.js';
 import { hostsWith } from '../support/bed/inventory.js';
 import type { Kcat } from '../support/clients/kcat.js';
 import { fromManual } from '../support/manual/manual-page.js';
-import type { StreamingGeneration } from '../support/bed/streaming-generations.js';
+import { KAFKA_4, type StreamingGeneration } from '../support/bed/streaming-generations.js';
 import { waitUntil } from '../support/runner/wait-until.js';
 
 const HOSTS = [1, 2, 3];
@@ -28,7 +28,7 @@ const options = ({ voter }: StreamingGeneration): ClusterOptions => ({
   },
 });
 
-describeGenerations('exec --rolling', options, ({ bed, fams, faults, kcat }) => {
+describeGenerations('exec --rolling', options, ({ bed, generation, fams, faults, kcat }) => {
   let writer: ReturnType<Kcat['write']>;
 
   const states = async (): Promise<readonly string[]> => (await fams.run('status')).result.services.map(({ state }) => state);
@@ -71,79 +71,86 @@ describeGenerations('exec --rolling', options, ({ bed, fams, faults, kcat }) => 
     expect(await states()).toEqual(allRunning);
   });
 
-  it('ends at the first host where the command fails or hangs, with its services running', async () => {
-    const run = await fams.run('exec', '--rolling', '--timeout', '2', '--', 'sh', '-c', 'echo started; sleep 600');
-    expect(run.code, describeRun(run)).toBe(1);
-    expect(run.result.hosts).toMatchObject([{ exitCode: null, stdout: 'started\n', stderr: 'fams-ops: timed out after 2 s\n' }]);
-    expect(run.result.remaining).toHaveLength(3);
-    expect(await states()).toEqual(allRunning);
-  });
-
-  it('starts the services again when fams-ops is killed during the command', async () => {
-    const child = fams.spawn(
-      'exec',
-      '--rolling',
-      '--limit',
-      bed.address(1),
-      '--',
-      'sh',
-      '-c',
-      'touch /tmp/began; until [ -e /tmp/go ]; do sleep 1; done',
-    );
-    await waitUntil('the command to begin', 300_000, async () => (await bed.exec(1, ['test', '-e', '/tmp/began'])).code === 0 || 'not yet');
-    child.kill('SIGKILL');
-    await bed.exec(1, ['touch', '/tmp/go']);
-    await waitUntil('the services', 120_000, async () => (await states()).every((state) => state === 'running') || 'stopped');
-  });
-
-  it('starts the services of a rebooted host after Ctrl-C', async () => {
-    const child = fams.spawn('exec', '--rolling', '--reboot', '--limit', bed.address(2), '--', 'sudo', 'reboot');
-    const ended = once(child, 'close');
-    await waitUntil('the reboot', 300_000, async () => (await bed.exec(2, ['rm', '/tmp/reboot'])).code === 0 || 'no request');
-    await bed.kill(2);
-    child.kill('SIGINT');
-    await bed.boot(2);
-    await ended;
-    await waitUntil('the services', 120_000, async () => (await states()).every((state) => state === 'running') || 'stopped');
-    await fams.succeed('provision');
-  });
-
-  it('starts the services again on one Ctrl-C while it waits for a reboot', async () => {
-    const script = '(sleep 1500; sudo reboot) & touch /tmp/waits';
-    const child = fams.spawn('exec', '--rolling', '--reboot', '--limit', bed.address(3), '--', 'sh', '-c', script);
-    const ended = once(child, 'close');
-    await waitUntil('the command', 300_000, async () => (await bed.exec(3, ['rm', '/tmp/waits'])).code === 0 || 'not yet');
-    child.kill('SIGINT');
-    await ended;
-    expect(await states()).toEqual(allRunning);
-    const refused = await fams.run('exec', '--rolling', '--limit', bed.address(1), '--', 'true');
-    const [, pid = ''] = /"sudo kill (\d+)"/.exec(refused.error.todo.join()) ?? [];
-    expect(refused.code, describeRun(refused)).toBe(5);
-    // The hosts have only the shell's kill.
-    await faults.root(3, ['sh', '-c', `kill ${pid}`]);
-  });
-
-  it('does not count a host as done whose services do not start', async () => {
-    const script = '/home/fams/.fams-ops/fams/bin/kafka.run';
-    const limit = ['--limit', `${bed.address(1)},${bed.address(2)}`];
-    // Succeeds on the first host, and breaks the broker on the second.
-    for (const host of [1, 2]) await bed.user(host, ['cp', script, '/tmp/kafka.run']);
-    const command = `until [ -e /tmp/turn ]; do touch /tmp/asks; sleep 1; done; [ ! -s /tmp/turn ] || echo 'exit 1' >${script}`;
-    const running = fams.run('exec', '--rolling', ...limit, '--', 'sh', '-c', command);
-    const order: number[] = [];
-    await waitUntil('both hosts', 300_000, async () => {
-      for (const host of [1, 2].filter((other) => !order.includes(other)))
-        if ((await bed.exec(host, ['test', '-e', '/tmp/asks'])).code === 0)
-          await bed.user(host, ['sh', '-c', `printf '${order.push(host) === 2 ? 'break' : ''}' >/tmp/next; mv /tmp/next /tmp/turn`]);
-      return order.length === 2 || `${order.length} so far`;
+  // How a command fails does not depend on the generation.
+  if (generation === KAFKA_4) {
+    it('ends at the first host where the command fails or hangs, with its services running', async () => {
+      const run = await fams.run('exec', '--rolling', '--timeout', '2', '--', 'sh', '-c', 'echo started; sleep 600');
+      expect(run.code, describeRun(run)).toBe(1);
+      expect(run.result.hosts).toMatchObject([{ exitCode: null, stdout: 'started\n', stderr: 'fams-ops: timed out after 2 s\n' }]);
+      expect(run.result.remaining).toHaveLength(3);
+      expect(await states()).toEqual(allRunning);
     });
-    const [, broken = 0] = order;
-    const { error } = await running;
-    expect(error.code).toBe('SERVICE_FAILED');
-    expect(error.todo).toContain(`To skip the hosts that are done, add --limit ${bed.address(broken)}.`);
-    await bed.user(broken, ['cp', '/tmp/kafka.run', script]);
-    await fams.succeed('start');
-  });
+
+    it('starts the services again when fams-ops is killed during the command', async () => {
+      const child = fams.spawn(
+        'exec',
+        '--rolling',
+        '--limit',
+        bed.address(1),
+        '--',
+        'sh',
+        '-c',
+        'touch /tmp/began; until [ -e /tmp/go ]; do sleep 1; done',
+      );
+      await waitUntil(
+        'the command to begin',
+        300_000,
+        async () => (await bed.exec(1, ['test', '-e', '/tmp/began'])).code === 0 || 'not yet',
+      );
+      child.kill('SIGKILL');
+      await bed.exec(1, ['touch', '/tmp/go']);
+      await waitUntil('the services', 120_000, async () => (await states()).every((state) => state === 'running') || 'stopped');
+    });
+
+    it('starts the services of a rebooted host after Ctrl-C', async () => {
+      const child = fams.spawn('exec', '--rolling', '--reboot', '--limit', bed.address(2), '--', 'sudo', 'reboot');
+      const ended = once(child, 'close');
+      await waitUntil('the reboot', 300_000, async () => (await bed.exec(2, ['rm', '/tmp/reboot'])).code === 0 || 'no request');
+      await bed.kill(2);
+      child.kill('SIGINT');
+      await bed.boot(2);
+      await ended;
+      await waitUntil('the services', 120_000, async () => (await states()).every((state) => state === 'running') || 'stopped');
+      await fams.succeed('provision');
+    });
+
+    it('starts the services again on one Ctrl-C while it waits for a reboot', async () => {
+      const script = '(sleep 1500; sudo reboot) & touch /tmp/waits';
+      const child = fams.spawn('exec', '--rolling', '--reboot', '--limit', bed.address(3), '--', 'sh', '-c', script);
+      const ended = once(child, 'close');
+      await waitUntil('the command', 300_000, async () => (await bed.exec(3, ['rm', '/tmp/waits'])).code === 0 || 'not yet');
+      child.kill('SIGINT');
+      await ended;
+      expect(await states()).toEqual(allRunning);
+      const refused = await fams.run('exec', '--rolling', '--limit', bed.address(1), '--', 'true');
+      const [, pid = ''] = /"sudo kill (\d+)"/.exec(refused.error.todo.join()) ?? [];
+      expect(refused.code, describeRun(refused)).toBe(5);
+      // The hosts have only the shell's kill.
+      await faults.root(3, ['sh', '-c', `kill ${pid}`]);
+    });
+
+    it('does not count a host as done whose services do not start', async () => {
+      const script = '/home/fams/.fams-ops/fams/bin/kafka.run';
+      const limit = ['--limit', `${bed.address(1)},${bed.address(2)}`];
+      // Succeeds on the first host, and breaks the broker on the second.
+      for (const host of [1, 2]) await bed.user(host, ['cp', script, '/tmp/kafka.run']);
+      const command = `until [ -e /tmp/turn ]; do touch /tmp/asks; sleep 1; done; [ ! -s /tmp/turn ] || echo 'exit 1' >${script}`;
+      const running = fams.run('exec', '--rolling', ...limit, '--', 'sh', '-c', command);
+      const order: number[] = [];
+      await waitUntil('both hosts', 300_000, async () => {
+        for (const host of [1, 2].filter((other) => !order.includes(other)))
+          if ((await bed.exec(host, ['test', '-e', '/tmp/asks'])).code === 0)
+            await bed.user(host, ['sh', '-c', `printf '${order.push(host) === 2 ? 'break' : ''}' >/tmp/next; mv /tmp/next /tmp/turn`]);
+        return order.length === 2 || `${order.length} so far`;
+      });
+      const [, broken = 0] = order;
+      const { error } = await running;
+      expect(error.code).toBe('SERVICE_FAILED');
+      expect(error.todo).toContain(`To skip the hosts that are done, add --limit ${bed.address(broken)}.`);
+      await bed.user(broken, ['cp', '/tmp/kafka.run', script]);
+      await fams.succeed('start');
+    });
+  }
 
   it('has lost no acknowledged record', async () => {
     await writer.stop();

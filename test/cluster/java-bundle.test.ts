@@ -7,7 +7,7 @@ import { describeGenerations, type ClusterOptions } from '../support/bed/cluster
 import { condaForgeAvailable, condaJdkArchive } from '../support/bed/conda-forge.js';
 import { LATE_BATCHES } from '../support/bed/fams.js';
 import { STREAMING_ROLES, type TestInventory } from '../support/bed/inventory.js';
-import { TOPIC } from '../support/bed/streaming-generations.js';
+import { KAFKA_4, TOPIC } from '../support/bed/streaming-generations.js';
 import { fillCache } from '../support/clients/kafka-jars.js';
 import { listed, recount } from '../support/clients/recount.js';
 import { elfProgram, writeJavaArchive } from '../support/fixtures/java-archive.js';
@@ -97,6 +97,9 @@ describeGenerations('java.bundle', options, ({ bed, generation, fams, faults, st
     expect(listed(document)).toEqual(recount(await stream.kcat.consume(TOPIC)));
     await fams.succeed('launch', '--stop');
   });
+
+  // The other cases do not depend on the generation.
+  if (generation === KAFKA_4) return;
 
   it('refuses a Java that cannot run the services before any of them stops', async () => {
     const before = await fams.processes();

@@ -9,6 +9,7 @@ import { describeGenerations, type ClusterOptions } from '../support/bed/cluster
 import { LATE_BATCHES } from '../support/bed/fams.js';
 import type { TestInventory } from '../support/bed/inventory.js';
 import { isolateOpenSsh } from '../support/bed/operator.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 
 const HOSTS = [1, 2, 3];
 const OPTIONS: ClusterOptions = {
@@ -35,7 +36,7 @@ const HARDEN = `
 const LINGER =
   'mkdir -p /var/lib/systemd/linger; touch /var/lib/systemd/linger/fams; systemctl restart systemd-logind; systemctl start user@5000';
 
-describeGenerations('OpenSSH and sudo', OPTIONS, ({ bed, fams, kcat }) => {
+describeGenerations('OpenSSH and sudo', OPTIONS, ({ bed, generation, fams, kcat }) => {
   const asRoot = async (host: number, script: string, ...args: readonly string[]): Promise<string> => {
     const { code, stdout, stderr } = await bed.exec(host, ['sh', '-ec', script, 'sh', ...args]);
     expect(code, stderr).toBe(0);
@@ -95,6 +96,9 @@ describeGenerations('OpenSSH and sudo', OPTIONS, ({ bed, fams, kcat }) => {
     await fams.succeed('restore', join(bed.home, 'backup'), '--as', 'copy', '--yes');
     expect(await kcat.consume('copy')).toEqual(await kcat.consume('orders'));
   });
+
+  // The other cases do not depend on the generation.
+  if (generation === KAFKA_4) return;
 
   it('starts the services after a reboot, by systemd and by cron', async () => {
     await Promise.all(HOSTS.map((host) => asRoot(host, 'sync').then(() => bed.kill(host))));

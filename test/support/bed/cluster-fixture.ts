@@ -68,16 +68,18 @@ export function describeCluster(title: string, options: ClusterOptions, body: (c
   });
 }
 
-/** Declares the suite once for each Kafka generation. */
+/** Declares the suite once for each Kafka generation. The nightly run selects one of them. */
 export function describeGenerations(
   title: string,
   options: ClusterOptions | ((generation: StreamingGeneration) => ClusterOptions),
   body: (cluster: TestCluster) => void,
 ): void {
-  for (const generation of GENERATIONS)
-    describeCluster(
-      `${title} with ${generation.name}`,
-      { ...(options instanceof Function ? options(generation) : options), generation },
-      body,
-    );
+  const only = process.env['FAMS_OPS_TEST_GENERATION'] ?? '';
+  if (!['', '0.8', '4'].includes(only)) throw new Error(`FAMS_OPS_TEST_GENERATION must be 0.8 or 4, not "${only}"`);
+  const leftOut: Availability = { ok: false, reason: `FAMS_OPS_TEST_GENERATION is ${only}` };
+  for (const generation of GENERATIONS) {
+    const own = options instanceof Function ? options(generation) : options;
+    const isSelected = generation.kafka.version.startsWith(only);
+    describeCluster(`${title} with ${generation.name}`, { ...own, generation, ...(!isSelected && { needs: leftOut }) }, body);
+  }
 }

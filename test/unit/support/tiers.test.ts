@@ -68,6 +68,12 @@ describe('a test command', () => {
   it.each([
     ['npm test', ['ensure', 'tests of quick'], '2 passed, 0 failed, 1 skipped'],
     ['.ci/run', ['install-tools', 'ensure', 'tests of quick', 'ensure', 'lint', 'tests of ci'], '4 passed, 0 failed, 2 skipped'],
+    [
+      '.ci/run --shard 1/4',
+      ['install-tools', 'ensure', 'tests of quick', 'ensure', 'lint', 'tests of ci'],
+      '4 passed, 0 failed, 2 skipped',
+    ],
+    ['.ci/run --shard 2/4', ['install-tools', 'ensure', 'tests of ci'], '2 passed, 0 failed, 1 skipped'],
     ['npm run test:full', ['install-tools', 'ensure', 'lint', 'tests of full'], '2 passed, 0 failed, 1 skipped'],
     ['FAMS_OPS_FULL=1 .ci/run --shard 2/3', ['install-tools', 'ensure', 'tests of full'], '2 passed, 0 failed, 1 skipped'],
   ])('%s runs %j', (command, steps, lastLine) => {
