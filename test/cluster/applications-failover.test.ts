@@ -8,7 +8,7 @@ import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 import { installLibrdkafka, Site } from '../support/connect/mirror-pair.js';
 import { waitUntil } from '../support/runner/wait-until.js';
 
-const options = { hosts: 2, rootfs: 'python', generation: KAFKA_4, deploy: 'nothing', timeout: 900_000 } as const;
+const options = { hosts: 3, rootfs: 'python', generation: KAFKA_4, deploy: 'nothing', timeout: 900_000 } as const;
 
 describeCluster('an application of a pair', options, ({ bed }) => {
   const both = {
@@ -74,9 +74,29 @@ describeCluster('an application of a pair', options, ({ bed }) => {
     expect(await bothLakes()).toHaveLength(orders.count);
   });
 
+  it('is refused until a scheduled application is known to have stopped', async () => {
+    const hourly = { name: 'hourly', type: 'command', file: 'hourly.sh', every: '1h', user: 'shop', host: bed.address(3) } as const;
+    const refusal = async (): Promise<string> => JSON.stringify(await west.fams.fail(5, 'RISK_REFUSED', 'failover', '--plan'));
+    writeBesideInventory(east.fams, hourly.file, '#!/bin/sh\n');
+    const hosts = [
+      { address: 1, roles: ['controller', 'kafka', 'connect'] },
+      { address: 3, roles: [] },
+    ];
+    await east.fams.writeInventory({ hosts, applications: [...both.applications, hourly] });
+    await east.downloadSoftware();
+    await east.fams.succeed('launch');
+    await east.fams.succeed('stop', 'totals');
+    await bed.cut(3);
+    expect(await refusal()).toContain(`hourly may go on running on ${hourly.host}`);
+    await bed.heal(3);
+    expect(await refusal()).toContain('fams-ops stop hourly -i');
+    await east.fams.succeed('stop', 'hourly');
+    await west.fams.succeed('failover', '--plan');
+  });
+
   it('uses the copy left behind only if the operator says so', async () => {
     await expect.poll(() => west.dump('orders'), { timeout: 120_000 }).toEqual(await east.dump('orders'));
-    await bed.kill(1);
+    await Promise.all([bed.kill(1), bed.kill(3)]);
     const { applications } = (await west.fams.succeed('failover', '--source-lost', '--allow', 'data-loss', '--yes')).result;
     expect(applications[0]?.warnings.join()).toContain('"fams-ops groups reset totals --to +0"');
     expect((await west.fams.fail(1, 'NOT_READY', 'start', 'totals')).what).toContain('is outdated');

@@ -1,7 +1,8 @@
 // Installs fams-ops from a git URL, as a dependency and globally, from its npm tarball and from its archive. An install from git takes minutes,
 // because npm also installs the compiler and the other dev dependencies.
 import { execFile, execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { appendFileSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -12,6 +13,7 @@ import { LATE_BATCHES, Fams } from '../support/bed/fams.js';
 import { findInPath } from '../../scripts/tools.mjs';
 import { inventoryText } from '../support/bed/inventory.js';
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { MONITOR_URLS, MonitorObserver } from '../support/monitor/observer.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const TIMEOUT_MS = 1_200_000;
@@ -30,7 +32,8 @@ const commit = ((): string | null => {
 
 const needs = commit === null ? ({ ok: false, reason: 'this is no git clone' } as const) : ({ ok: true } as const);
 
-describeCluster('npm install', { hosts: 3, deploy: 'nothing', needs }, ({ bed, kcat }) => {
+describeCluster('npm install', { hosts: 3, deploy: 'nothing', needs }, ({ bed, fams, kcat }) => {
+  const monitor = new MonitorObserver(async () => (await bed.operator(['sh', '-c', `cat ${folder}/state/*/*/state.json`])).stdout);
   let folder: string;
   const url = `git+file://${ROOT.slice(0, -1)}#${commit ?? ''}`;
   // This test may run as an npm script. Remove npm's variables, which a user's shell would not have.
@@ -38,7 +41,8 @@ describeCluster('npm install', { hosts: 3, deploy: 'nothing', needs }, ({ bed, k
   // scripts/suites.mjs renames this variable. Behind a TLS proxy, npm would otherwise retry every request for a minute.
   env['NODE_EXTRA_CA_CERTS'] ??= env['FAMS_OPS_NPM_CA_CERTS'];
 
-  beforeAll(() => {
+  beforeAll(async () => {
+    await monitor.listen(bed);
     folder = realpathSync(mkdtempSync(join(tmpdir(), 'fams-git-')));
     // Keeps node-gyp from downloading Node's headers. The optional addons of ssh2 then fail to build, which must not fail the install.
     env['npm_config_nodedir'] = join(folder, 'no-headers');
@@ -54,6 +58,32 @@ describeCluster('npm install', { hosts: 3, deploy: 'nothing', needs }, ({ bed, k
     expect(JSON.parse(stdout)).toMatchObject({ ok: true, cluster: 'fams' });
   }
 
+  /** The loop starts the installed program for each check, backup and request. */
+  async function monitorUntilDestroyed(installed: Fams): Promise<void> {
+    const directory = mkdtempSync(join(folder, 'backup-'));
+    const notify = [{ type: 'webhook', urlEnv: 'HOOK_URL' }];
+    const settings = {
+      notify,
+      heartbeatEnv: 'HEARTBEAT_URL',
+      every: '5s',
+      wait: { critical: '0s' },
+      backup: { directory, reserve: '1MB' },
+    };
+    appendFileSync(installed.inventory, `monitor: ${JSON.stringify(settings)}\n`);
+    installed.env = { ...MONITOR_URLS, XDG_STATE_HOME: join(folder, 'state') };
+    monitor.heartbeats = 0;
+    const loop = installed.spawn('monitor', 'run');
+    loop.stderr.resume();
+    await monitor.waitForJob(directory);
+    monitor.take();
+    await installed.succeed('destroy', '--data', '--confirm', 'fams');
+    await monitor.waitForAlert();
+    loop.kill('SIGTERM');
+    expect([await once(loop, 'exit'), monitor.heartbeats > 0]).toEqual([[0, null], true]);
+    rmSync(join(folder, 'state'), { recursive: true });
+    await fams.writeInventory();
+  }
+
   it('installs a working command in a project', { timeout: TIMEOUT_MS }, async () => {
     const project = join(folder, 'project');
     mkdirSync(project);
@@ -67,24 +97,28 @@ describeCluster('npm install', { hosts: 3, deploy: 'nothing', needs }, ({ bed, k
     return join(folder, stdout.trim().split('\n').at(-1) ?? '');
   }
 
-  it.each(['git', 'tarball'])('installs a global command from %s that provisions and launches', { timeout: TIMEOUT_MS }, async (source) => {
-    const prefix = join(folder, source);
-    await run('npm', ['install', '-g', '--prefix', prefix, ...(source === 'git' ? [ALLOW_GIT, url] : [await pack()])], {
-      cwd: folder,
-      env,
-    });
-    const program = join(prefix, 'bin/fams-ops');
-    await expectWorking(program);
-    const installed = new Fams(bed, 'fams', program);
-    installed.usesLauncher = true;
-    await installed.succeed('provision');
-    await kcat.produce('user-behavior-topic', [source]);
-    expect(await kcat.consume('user-behavior-topic')).toEqual([source]);
-    await installed.succeedDespite(LATE_BATCHES, 'launch');
-    await installed.succeed('destroy', '--data', '--confirm', 'fams');
-  });
+  it.each(['git', 'tarball'])(
+    'installs a global command from %s that provisions, launches and monitors',
+    { timeout: TIMEOUT_MS },
+    async (source) => {
+      const prefix = join(folder, source);
+      await run('npm', ['install', '-g', '--prefix', prefix, ...(source === 'git' ? [ALLOW_GIT, url] : [await pack()])], {
+        cwd: folder,
+        env,
+      });
+      const program = join(prefix, 'bin/fams-ops');
+      await expectWorking(program);
+      const installed = new Fams(bed, 'fams', program);
+      installed.usesLauncher = true;
+      await installed.succeed('provision');
+      await kcat.produce('user-behavior-topic', [source]);
+      expect(await kcat.consume('user-behavior-topic')).toEqual([source]);
+      await installed.succeedDespite(LATE_BATCHES, 'launch');
+      await monitorUntilDestroyed(installed);
+    },
+  );
 
-  it('builds an archive that provisions and launches without Node, Java, Maven or a cache', { timeout: TIMEOUT_MS }, async () => {
+  it('builds an archive that provisions, launches and monitors without Node, Java, Maven or a cache', { timeout: TIMEOUT_MS }, async () => {
     const archive = (await run('npm', ['run', '--silent', 'archive', '--', '--output', folder], { cwd: ROOT, env })).stdout.trim();
     const home = join(folder, 'any where');
     mkdirSync(join(home, 'tools'), { recursive: true });
@@ -100,7 +134,7 @@ describeCluster('npm install', { hosts: 3, deploy: 'nothing', needs }, ({ bed, k
     await installed.succeed('provision');
     await installed.succeed('verify');
     await installed.succeedDespite(LATE_BATCHES, 'launch');
-    await installed.succeed('destroy', '--data', '--confirm', 'fams');
+    await monitorUntilDestroyed(installed);
     await installed.write([1]);
     await installed.succeed('bundle', '--offline');
   });
