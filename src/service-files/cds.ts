@@ -15,10 +15,13 @@ export interface CdsArchive {
 const CDS_OPTION = /-Xshare:|-XX:[+-]?(?:\w*Shared(?:Archive|ClassList|Spaces)|ArchiveClasses|DumpLoadedClassList|AOT)/;
 /** A JVM with another object layout would ignore our archive, and lose the one of its JDK too. */
 const LAYOUT_OPTION = /-XX:(?:\+UseZGC|-UseCompressed|\+UseCompactObjectHeaders|ObjectAlignmentInBytes)/;
+/** An agent that transforms classes can crash the JVM on an archived one; see Agent.java in jobs/spark-4. */
+const AGENT_OPTION = /-(?:javaagent|agentpath|agentlib):/;
 const MAX_COMPRESSED_OOPS_HEAP_KB = heapSizeToKb('31g');
 
 export const allowsCds = (heap: string, userOptions: readonly string[]): boolean =>
-  heapSizeToKb(heap) <= MAX_COMPRESSED_OOPS_HEAP_KB && !userOptions.some((option) => CDS_OPTION.test(option) || LAYOUT_OPTION.test(option));
+  heapSizeToKb(heap) <= MAX_COMPRESSED_OOPS_HEAP_KB &&
+  !userOptions.some((option) => [CDS_OPTION, LAYOUT_OPTION, AGENT_OPTION].some((pattern) => pattern.test(option)));
 
 /** Prepends the options to the script's arguments. */
 export function cdsLines(component: ComponentName, { base, bin }: HostDirs, { name, classPath }: CdsArchive): string {

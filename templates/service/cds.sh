@@ -6,7 +6,9 @@
 # The services with the same NAME share one archive. It is only a cache: on any doubt, this script prints nothing.
 # Files in BASE/tmp/cds/NAME/KEY, where KEY identifies the files of JAVA_HOME and CLASS_PATH:
 # - COMPONENT.list, COMPONENT.previous.list: the classes that its current and its previous process have loaded
+# - COMPONENT.crashed: its JVM has crashed, so it gets no options until the key changes
 # - archive.jsa, archive.sum, archive.list: the archive, its checksum and its classes
+# BASE/run/COMPONENT.cds marks the last start with these options.
 set -u
 umask 077
 export LC_ALL=C
@@ -59,18 +61,20 @@ has_memory() {
   [ "$(sed -n 's/^MemAvailable: *\([0-9]*\) kB/\1/p' /proc/meminfo)" -ge "$min_memory_kib" ]
 }
 
-# jvm_failed: true if the last process had these options, and its JVM crashed or exited at once. See record_exit in supervise.sh.
-jvm_failed() {
-  [ -e "$run" ] && grep -qE '^it exited with status (13[459] |1 after [0-2] s)' "$service.exit" &&
-    [ -z "$(find "$run" -newer "$service.exit")" ]
+# exited_with PATTERN: true if the last process had these options, and exited so. See record_exit in supervise.sh.
+exited_with() {
+  [ -e "$run" ] && grep -q "^it exited with status $1" "$service.exit" && [ -z "$(find "$run" -newer "$service.exit")" ]
 }
 
 options() {
-  if jvm_failed; then
-    rm -f "$run" "$dir/archive.sum"
+  mkdir -p "$dir" || return
+  ! exited_with '13[459] ' || touch "$dir/$component.crashed" || return
+  # A JVM that refuses an option exits at once.
+  if [ -e "$dir/$component.crashed" ] || exited_with '1 after [0-2] s'; then
+    rm -f "$run"
     return
   fi
-  mkdir -p "$dir" && touch "$run" || return
+  touch "$run" || return
   for other in "${dir%/*}"/*; do [ "$other" = "$dir" ] || rm -rf "$other"; done
   ! is_intact || options_for "$dir/archive.jsa"
   has_disk_space || return
@@ -105,9 +109,10 @@ run_java() {
 }
 
 # The last line of a list may be incomplete. Ids are valid within one list, and only the classes of plugins (`source:`) need them.
+# Generated lambda forms have no class file, which crashes Java 17 if an agent is attached.
 merge_lists() {
   for list in "$dir"/*.list; do
-    sed -e '$d' -e '/^#/d' -e '/^@cp /d' -e '/ source: /d' -e 's/ id: [0-9]*$//' "$list"
+    sed -e '$d' -e '/^#/d' -e '/^@cp /d' -e '/^@lambda-form-invoker /d' -e '/ source: /d' -e 's/ id: [0-9]*$//' "$list"
   done | sort -ru >"$dir/new.classes" && [ -s "$dir/new.classes" ]
 }
 

@@ -49,9 +49,8 @@ for (const java of [17, 21, 25])
     const onHost = (script: string): Promise<string> => faults.run(1, ['sh', '-c', script]);
 
     /** @returns the components that have loaded their class from an archive */
-    async function startAfterPowerCut(script: string): Promise<readonly Component[]> {
-      await bed.kill(1);
-      await bed.boot(1);
+    async function restartAround(script: string): Promise<readonly Component[]> {
+      await fams.succeed('stop', '--yes');
       await onHost(script);
       await fams.succeedDespite(LATE_BATCHES, 'start');
       await expectExactTotals(kcat);
@@ -80,15 +79,15 @@ for (const java of [17, 21, 25])
     });
 
     it('starts from them, and the Java agents still work', async () => {
-      expect(await startAfterPowerCut('true')).toEqual(CLASSES.map(([component]) => component));
+      expect(await restartAround('true')).toEqual(CLASSES.map(([component]) => component));
       await fams.succeedDespite(LATE_BATCHES, 'verify', '--fast');
-      expect(await onHost(`cat ${BASE}/log/*.out`)).not.toMatch(/\]\[(cds|aot)/);
+      expect(await onHost(`cat ${BASE}/log/*.out`)).not.toMatch(/\]\[(cds|aot)|fams-ops: ended/);
     });
 
     if (java === 17)
       it('starts without them if they are damaged', async () => {
         const damage = `for file in ${ARCHIVES}; do chmod u+w $file; dd if=/dev/zero of=$file bs=1M seek=1 count=20 conv=notrunc; done`;
-        expect(await startAfterPowerCut(damage)).toEqual([]);
+        expect(await restartAround(damage)).toEqual([]);
       });
 
     it('leaves no file or process after destroy', async () => {

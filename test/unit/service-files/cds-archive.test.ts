@@ -107,12 +107,18 @@ describe.each(SHELLS)('cds.sh in %s', { timeout: 600_000 }, (shell) => {
 
   it.each([
     ['refuses the options', 'case $* in *DumpLoadedClassList*) exit 1 ;; esac'],
-    ['crashes on the archive', 'case $* in *archive.jsa*) exit 134 ;; esac'],
     ['cannot dump', 'case $* in *-Xshare:dump*) exit 1 ;; esac'],
   ])('starts the service on a JVM that %s', async (_, lines) => {
     const program = new Program(shell);
     program.runsOnWrapper(lines);
     expect([await program.restart(), await program.restart(), program.files(/new\./)]).toEqual([FROM_JAR, FROM_JAR, []]);
+  });
+
+  it('uses no archive again on which the JVM has crashed', async () => {
+    const program = new Program(shell);
+    program.runsOnWrapper('case $* in *archive.jsa*) exit 134 ;; esac');
+    for (let start = 0; start < 3; start += 1) expect(await program.restart()).toBe(FROM_JAR);
+    expect(program.text('events').match(/status 134/g)).toHaveLength(1);
   });
 
   it.each(['min_disk_kib', 'min_memory_kib'])('writes no archive below %s', async (limit) => {

@@ -22,6 +22,7 @@ it.each<readonly [Partial<ComponentSettings>, boolean]>([
   [{ jvmOptions: ['-XX:SharedArchiveFile=/own.jsa'] }, false],
   [{ jvmOptions: ['-XX:+AutoCreateSharedArchive'] }, false],
   [{ jvmOptions: ['-XX:AOTCache=/own.aot'] }, false],
+  [{ jvmOptions: ['-javaagent:/opt/tracing.jar'] }, false],
   [{ jvmOptions: ['-XX:+UseZGC'] }, false],
 ])('a broker with %j uses it: %s', (settings, expected) => {
   expect(brokerWith(settings).script.includes('/cds.sh options ')).toBe(expected);

@@ -3,7 +3,8 @@ package fams.security;
 import fams.application.Secrets;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.instrument.Instrumentation;
+import java.lang.instrument.ClassFileTransformer;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -15,16 +16,18 @@ import java.util.stream.Collectors;
  * serves any range of their bytes, so a mask on the response would miss a secret at the edge of a range.
  */
 public final class ExecutorProcess {
-  private static final String RUNNER = "org/apache/spark/deploy/worker/ExecutorRunner";
+  static final String RUNNER = "org/apache/spark/deploy/worker/ExecutorRunner";
   private static final Map<Process, Secrets> SECRETS = Collections.synchronizedMap(new WeakHashMap<>());
 
   private ExecutorProcess() {}
 
-  static void install(Instrumentation jvm) {
+  static List<ClassFileTransformer> transformers() {
+    List<ClassFileTransformer> all = new ArrayList<>();
     for (String method : new String[] {"command", "start"})
-      jvm.addTransformer(new CallTransformer(RUNNER, "java/lang/ProcessBuilder", method, ExecutorProcess.class));
+      all.add(new CallTransformer(RUNNER, "java/lang/ProcessBuilder", method, ExecutorProcess.class));
     for (String method : new String[] {"getInputStream", "getErrorStream"})
-      jvm.addTransformer(new CallTransformer(RUNNER, "java/lang/Process", method, ExecutorProcess.class));
+      all.add(new CallTransformer(RUNNER, "java/lang/Process", method, ExecutorProcess.class));
+    return all;
   }
 
   /** The worker only logs the result. */

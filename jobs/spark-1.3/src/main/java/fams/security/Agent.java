@@ -18,7 +18,7 @@ public final class Agent {
     FileServerLogin.transformers().forEach(jvm::addTransformer);
     String backend = "org/apache/spark/scheduler/cluster/SparkDeploySchedulerBackend";
     jvm.addTransformer(new CallTransformer(backend, "org/apache/spark/SparkContext", "executorEnvs", DriverSecrets.class));
-    if (Daemons.isWorker()) ExecutorProcess.install(jvm);
+    if (Daemons.isWorker()) ExecutorProcess.transformers().forEach(jvm::addTransformer);
     if (Daemons.isWorker()) WorkDirectory.startCleanup();
     if (Daemons.isMaster()) {
       String acceptor = "org/jboss/netty/channel/socket/nio/NioServerBoss";

@@ -10,11 +10,12 @@ import org.apache.xbean.asm9.Opcodes;
 
 /** Passes each of Spark's RPC connections to {@link DeadPeers}. Uses the ASM that Spark ships. */
 public final class ConnectionTransformer implements ClassFileTransformer {
+  public static final String TARGET = "org/apache/spark/network/TransportContext";
   private static final String CHANNEL = "Lio/netty/channel/socket/SocketChannel;";
 
   @Override
   public byte[] transform(ClassLoader loader, String name, Class<?> redefined, ProtectionDomain domain, byte[] code) {
-    if (!"org/apache/spark/network/TransportContext".equals(name)) return null;
+    if (!TARGET.equals(name)) return null;
     ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
     new ClassReader(code).accept(new ClassVisitor(Opcodes.ASM9, writer) {
       @Override

@@ -75,7 +75,7 @@ public class EncryptionTest {
     String sha256 = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
     Instrumentation jvm =
         (Instrumentation)
-            Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Instrumentation.class}, (proxy, method, arguments) -> null);
+            Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Instrumentation.class}, (proxy, method, arguments) -> true);
     Properties before = (Properties) System.getProperties().clone();
     try {
       Agent.premain(sha256 + "," + conf, jvm);
