@@ -137,6 +137,8 @@ export interface ListeningSocket {
   readonly command: string | null;
   /** Absent if the process cannot be inspected. */
   readonly startedSecondsAgo?: number;
+  /** The number of connections that the process has not accepted yet. Absent if there are none. */
+  readonly acceptQueue?: number;
 }
 
 export type FileFacts =

@@ -227,7 +227,7 @@ a_listener() {
     03 | st) return 0 ;;
     *) return 1 ;;
   esac
-  line listen "$family $2 $8 ${10}"
+  line listen "$family $2 $8 ${10} ${5#*:}"
   if [ "$8" = "$uid" ] || [ "$uid" = 0 ]; then inodes="$inodes|${10}"; fi
   add_user "$8"
 }

@@ -15,10 +15,12 @@ export function parseListeningSockets(
   const accounts = parseUserNamesByUid(records);
   const pidByInode = new Map(records.of('holder').map(({ text }) => splitOnce(text)));
   return records.of('listen').map(({ text }): ListeningSocket => {
-    const [, , address = '', port = '', uid = '', inode = ''] =
-      /^(tcp6?) ([0-9A-F]+):([0-9A-F]{4}) (\d+) (\d+)$/.exec(text) ?? records.fail(`invalid line "listen ${text.slice(0, 80)}"`);
+    const [, , address = '', port = '', uid = '', inode = '', queue = '0'] =
+      /^(tcp6?) ([0-9A-F]+):([0-9A-F]{4}) (\d+) (\d+)(?: ([0-9A-F]{8}))?$/.exec(text) ??
+      records.fail(`invalid line "listen ${text.slice(0, 80)}"`);
     const pid = pidByInode.get(inode);
     const age = pid === undefined ? null : processUptimeSeconds(texts, pid);
+    const acceptQueue = parseInt(queue, 16);
     return {
       address: decodeProcNetAddress(address, bigEndian) ?? records.fail(`invalid address ${address}`),
       port: parseInt(port, 16),
@@ -27,6 +29,7 @@ export function parseListeningSockets(
       pid: pid === undefined ? null : records.number(pid),
       command: pid === undefined ? null : commandLine(texts.get(procCmdlinePath(pid))),
       ...(age !== null && { startedSecondsAgo: age }),
+      ...(acceptQueue > 0 && { acceptQueue }),
     };
   });
 }

@@ -5,6 +5,9 @@ import type { HostFacts } from '../../model/facts.js';
 import type { PeerConnectionTest } from '../../model/observed.js';
 import { peerReachabilitySource } from '../sources.js';
 
+/** The default of Java, ZooKeeper and Kafka. */
+const LISTEN_BACKLOG = 50;
+
 export const hostPeers = check({
   id: 'host.peers',
   title: 'Hosts can reach each other',
@@ -24,7 +27,9 @@ export const hostPeers = check({
 
 function judgeHost(from: string, dials: readonly PeerConnectionTest[], facts: ReadonlyMap<string, HostFacts>): readonly Finding[] {
   const bad = dials.filter(
-    (dial) => dial.outcome === 'unreachable' || (dial.outcome === 'refused' && isListening(dial, facts.get(dial.to))),
+    (dial) =>
+      (dial.outcome === 'unreachable' && !isAcceptQueueFull(dial, facts.get(dial.to))) ||
+      (dial.outcome === 'refused' && isListening(dial, facts.get(dial.to))),
   );
   const failedTo = (to: string): readonly PeerConnectionTest[] => bad.filter((dial) => dial.to === to);
   const pairs = [...new Set(bad.map(({ to }) => to))].map((to) => judgePair(from, to, failedTo(to)));
@@ -47,3 +52,7 @@ function judgePair(from: string, to: string, bad: readonly PeerConnectionTest[])
 const isListening = ({ component, port }: PeerConnectionTest, other: HostFacts | undefined): boolean =>
   other?.listeners.some((listener) => listener.port === port && listener.pid !== null && listener.pid === other.services[component]?.pid) ??
   false;
+
+/** The kernel then drops new connections, as a firewall would. The service hangs, which its own checks report. */
+const isAcceptQueueFull = ({ port }: PeerConnectionTest, other: HostFacts | undefined): boolean =>
+  other?.listeners.some((listener) => listener.port === port && (listener.acceptQueue ?? 0) >= LISTEN_BACKLOG) ?? false;

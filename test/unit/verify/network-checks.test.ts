@@ -43,6 +43,14 @@ describe('host.peers', () => {
     expect(reports[1]?.fix).toContain('nc -vz 10.0.0.3 2181');
   });
 
+  it.each([
+    ['ok', 51],
+    ['crit', 1],
+  ])('is %s after a timeout on a port with %i connections in its accept queue', (status, acceptQueue) => {
+    const listeners = hostFacts(resolved, 'n3').listeners.map((one) => (one.port === 9092 ? { ...one, acceptQueue } : one));
+    expect(brief(from2((dial) => (broker3(dial) ? silent : {}), { listeners }))).toContain(`${status} n2`);
+  });
+
   it('ignores a refused connection if the service is stopped', () => {
     const stopped = { services: { kafka: service({ state: 'stopped', pid: null }) }, listeners: [] };
     expect(brief(from2((dial) => (broker3(dial) ? refused : {}), stopped))).toEqual(['ok n1', 'ok n2', 'ok n3']);

@@ -85,6 +85,10 @@ test('a file that is deleted between stat and read is unreadable', () => {
   });
 });
 
+test('the accept queue of a listening socket is hexadecimal', () => {
+  expect(parse(['listen tcp 0100007F:07E8 0 99 00000033']).listeners).toMatchObject([{ acceptQueue: 51 }]);
+});
+
 test('a uid without an account is shown as a number', () => {
   const { listeners } = parse(['listen tcp 0100007F:07E8 1234 99', block('accounts', 'root:x:0:0:root:/root:/bin/sh\n')]);
   expect(listeners).toEqual([{ address: '127.0.0.1', port: 2024, uid: 1234, user: 'uid 1234', pid: null, command: null }]);
