@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import type { CheckReport } from '../../../src/model/check.js';
 import type { HostFacts } from '../../../src/model/facts.js';
 import { advance, noticesFor, withAccepted } from '../../../src/features/monitor/model/incidents.js';
+import { isGapDelivered } from '../../../src/features/monitor/model/jobs.js';
 import { problemsOf } from '../../../src/features/monitor/model/problems.js';
 import { observationsOf, peerAfter } from '../../../src/features/monitor/model/round.js';
 import { receiverNameOf, type MonitorSettings } from '../../../src/features/monitor/model/settings.js';
@@ -271,4 +272,13 @@ it.each([
   expect([alert, others]).toMatchObject([{ event: 'alert', severity: 'critical' }, []]);
   expect(alert?.problems.flatMap((problem) => [problem, ...problem.consequences]).map(({ check }) => check)).toContain('kafka.leader');
   expect(new Simulation().run(8, () => ({ reports, command: 'restart' }))).toEqual([]);
+});
+
+it('a gap in a backup is kept until the end of a silence', () => {
+  const simulation = new Simulation();
+  const reports = [report('monitor.backup-gap', '/b', 'warn')];
+  simulation.run(40, () => ({ reports, isSilenced: true }));
+  expect([simulation.state.incidents.length, isGapDelivered(simulation.state, '/b')]).toEqual([1, false]);
+  simulation.run(1, () => ({ reports }));
+  expect(['/b', '/b/cluster-west'].map((directory) => isGapDelivered(simulation.state, directory))).toEqual([true, false]);
 });

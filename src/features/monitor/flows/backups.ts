@@ -1,7 +1,7 @@
 // The monitor's backups and off-site copies, one after the other.
 import { DAY_MS, HOUR_MS } from '../../../util/units.js';
 import { anyResult, BACKUP_MS, runStep } from '../live/steps.js';
-import { afterRun, followsFromOutage, isJobDue, newJob, OFF_SITE, type BackupTarget } from '../model/jobs.js';
+import { afterRun, followsFromOutage, isGapDelivered, isJobDue, newJob, OFF_SITE, type BackupTarget } from '../model/jobs.js';
 import type { BackupSettings } from '../model/settings.js';
 import { backupResultSchema, type Job, type StepError } from '../model/state.js';
 import type { MonitorContext } from './context.js';
@@ -92,10 +92,7 @@ async function backUp(
   // A partial backup is copied too, but not after each retry.
   if (settings.restic !== false && (isComplete || isJobDue(copy, settings.everyMs, Date.now())))
     queue(context, OFF_SITE, copy.error === null && copy.nextAt !== 0);
-  if (
-    value.lost.length > 0 ||
-    context.state.tracks.some(({ problem, incident }) => problem.check === 'monitor.backup-gap' && incident !== null)
-  )
+  if (value.lost.length > 0 || isGapDelivered(context.state, directory))
     updateJob(context, directory, { loss: value.lost.slice(0, 3).join(' ') || null });
   const remedy = `See "fams-ops verify", and "fams-ops backup ${directory}" on the monitor's machine.`;
   return isComplete ? null : { code: 'NOT_READY', message: `The backup is partial. ${value.missing.slice(0, 3).join(' ')}`, remedy };

@@ -47,6 +47,12 @@ export const afterRun = (job: Job, error: StepError | null, everyMs: number, [st
 export const followsFromOutage = ({ error }: Job): boolean =>
   /^(HOST|INVENTORY|NOT_READY|WIRE_FAILED|GATE_TIMEOUT)/.test(error?.code ?? '');
 
+/** Only one run finds a gap, so it stays a problem until a receiver has accepted it, also through a silence. */
+export function isGapDelivered({ tracks, incidents }: MonitorState, directory: string): boolean {
+  const gap = tracks.find(({ problem }) => problem.check === 'monitor.backup-gap' && problem.target === directory);
+  return incidents.some(({ id, accepted }) => id === gap?.incident && Object.values(accepted).some((at) => at !== null));
+}
+
 export function jobProblemsOf(cluster: string, target: string, job: Job, everyMs: number, now: number): readonly Problem[] {
   const { since, succeededAt, error, loss } = job;
   const [check, what] = target === OFF_SITE ? ['monitor.off-site', 'off-site copy'] : ['monitor.backup', 'backup'];
