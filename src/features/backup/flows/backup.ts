@@ -1,6 +1,6 @@
 // backup: saves the records, configs, group offsets, ACLs and quotas of a running cluster to a directory. It only reads from the cluster.
 import { resolve } from 'node:path';
-import { openBackup, requireIntactIdentityFile } from '../live/directory.js';
+import { newerBackupNotes, openBackup, requireIntactIdentityFile } from '../live/directory.js';
 import { damagedBackupError } from '../live/files.js';
 import { describeDamage } from '../live/partition-files.js';
 import { BackupPartition, firstRecordsOf, timeRangeOf, type TimeRange } from '../live/partition-reader.js';
@@ -71,7 +71,7 @@ export async function checkBackup(dir: string, flow: FlowOptions): Promise<Outco
     topics,
     applications: await summarizeCheckpoints(opened.dir, entries),
     checkedFiles: checkedFiles + checkpoints.checkedFiles,
-    notes: [...opened.manifest.copies.flatMap(gapNotes), ...unlistedFileNotes(partitions)],
+    notes: [...opened.manifest.copies.flatMap(gapNotes), ...unlistedFileNotes(partitions), ...(await newerBackupNotes(opened))],
   });
 }
 

@@ -1,6 +1,6 @@
 // restore: writes the topics of a backup into the cluster, proves the result by reading it back, and restores the group offsets.
 import { resolve } from 'node:path';
-import type { Backup } from '../live/directory.js';
+import { newerBackupNotes, type Backup } from '../live/directory.js';
 import { sumOver } from '../model/manifest.js';
 import type { TimeRange } from '../live/partition-reader.js';
 import { openBackupForRestore } from '../live/rebuild.js';
@@ -154,7 +154,7 @@ async function prepare(backup: Backup, options: RestoreOptions, target: RestoreT
     applications: plan.applications.map(({ name, checkpoint, savedAt, warnings }) => ({ name, checkpoint, savedAt, warnings })),
     hotList: false,
     access: { ...access, restored: options.acls },
-    notes: [...plan.notes, ...notes],
+    notes: [...plan.notes, ...notes, ...(await newerBackupNotes(backup))],
   };
   return { plan, result };
 }

@@ -105,6 +105,17 @@ export async function openBackup(dir: string): Promise<Backup> {
   });
 }
 
+/** After a failover, the monitor backs up the new primary to a subdirectory, which a restore of this backup does not read. */
+export async function newerBackupNotes({ dir, manifest }: Backup): Promise<readonly string[]> {
+  const names = (await listDirectory(dir)).filter((name) => name.startsWith('cluster-'));
+  const nested = await Promise.all(names.map((name) => openBackup(join(dir, name)).catch(() => null)));
+  return nested.flatMap((other) =>
+    other === null || other.manifest.at <= manifest.at
+      ? []
+      : `${other.dir} has a newer backup, made of ${other.identity.source} after a failover. Restore the mirrored topics from there.`,
+  );
+}
+
 export interface ClaimedDirectory {
   readonly identity: BackupIdentity;
   /** Null if there is none yet, or it is lost or damaged. */

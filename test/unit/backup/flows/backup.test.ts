@@ -164,6 +164,16 @@ describe('backup', () => {
     expect(await backUpOn(102)).toMatchObject([{ records: 26, lost: 4 }]);
   });
 
+  it('names the backup of the other cluster of a pair while that is newer', async () => {
+    await backUpOn(100);
+    vi.spyOn(Date, 'now').mockReturnValue(101 * DAY_MS);
+    await runBackup({ ...source, name: 'west' }, { ...DEFAULTS, dir: join(dir, 'cluster-west'), topics: [], keepMs: null }, options);
+    expect((await checkBackup(dir, options)).result.notes).toEqual([expect.stringContaining('cluster-west has a newer backup')]);
+    vi.spyOn(Date, 'now').mockReturnValue(102 * DAY_MS);
+    await runBackup(source, { ...DEFAULTS, dir, topics: [], keepMs: null }, options);
+    expect((await checkBackup(dir, options)).result.notes).toEqual([]);
+  });
+
   it('is partial while the same transaction blocks a partition', async () => {
     log.openFrom = 5;
     await backUpOn(100);
