@@ -1,5 +1,7 @@
 // The monitor's loop as a process, with a host that refuses connections and receivers on loopback.
 import { execFileSync } from 'node:child_process';
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { anyResult, runStep, type Step } from '../../src/features/monitor/live/steps.js';
@@ -89,13 +91,18 @@ it('sends nothing from a child process whose loop was killed, because the next s
   expect([server.requests.filter(({ body }) => body.includes('orphan')).length, signal]).toEqual([0, 'SIGKILL']);
 });
 
-it('copies no directory off site that has lost its backup', async () => {
-  const backup = { directory: sandbox.dir, everyMs: 1, keepMs: null, exclude: [], reserveBytes: null, restic: true };
+it.each([
+  ['has vanished', 'lost+found'],
+  ['has no backup of the old primary', 'cluster-west'],
+])('copies no directory off site that %s', async (reason, subdirectory) => {
+  const directory = join(sandbox.dir, reason);
+  mkdirSync(join(directory, subdirectory), { recursive: true });
+  const backup = { directory, everyMs: 1, keepMs: null, exclude: [], reserveBytes: null, restic: true };
   const { error } = await runStep(
-    { kind: 'off-site', backup, cluster: 'shop', directories: [sandbox.dir], creates: true, prunes: false },
+    { kind: 'off-site', backup, cluster: 'shop', directories: [directory], creates: true, prunes: false },
     anyResult,
     { inventory: 'fams.yaml', deadlineMs: POLL.timeout },
     { node: process.execPath, script: CLI_PATH, env: { HOME: sandbox.dir }, cwd: sandbox.dir, signal: new AbortController().signal },
   );
-  expect(error?.message).toContain('has vanished');
+  expect(error?.message).toContain(reason);
 });

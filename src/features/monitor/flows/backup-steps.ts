@@ -30,7 +30,14 @@ function yieldToChecks(): void {
 
 /** Whatever took its place would become the latest snapshot, and a new backup would lack what Kafka has deleted since. */
 async function requireBackupIn(dir: string): Promise<void> {
-  if ((await listDirectory(dir)).includes('inventory')) return;
+  const names = await listDirectory(dir);
+  if (names.includes('inventory')) return;
+  if (names.some((name) => name.startsWith('cluster-')))
+    throw new AppError('BACKUP_INVALID', `${dir} has no backup of the old primary, without which it cannot be copied off-site.`, {
+      todo: [
+        'Replace its contents with the previous backup or its off-site copy. Or set another monitor.backup.directory once both clusters run.',
+      ],
+    });
   throw new AppError('BACKUP_INVALID', `The backup in ${dir} has vanished.`, {
     todo: ['Mount its disk, or restore it from the off-site copy. To begin a new one, set another monitor.backup.directory.'],
   });
