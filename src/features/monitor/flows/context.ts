@@ -83,6 +83,9 @@ export class MonitorContext {
       ...(peer === null ? [] : [checkOne(peer.name, peer.inventory, [...settings.skip, 'mirror'])]),
     ]);
     const [{ value: own }] = outcomes;
+    // A rebuilt cluster has no record of the mirror, so only its peer can report that nothing is copied.
+    if (peer !== null && own?.isReachable === true && own.peer === null)
+      outcomes[1] = await checkOne(peer.name, peer.inventory, [...settings.skip]);
     if (own !== null) this.update({ cluster: own.cluster, settings: own.settings ?? settings });
     const results = outcomes.flatMap(({ value }) => value ?? []);
     this.update({ peer: peerAfter(this.state, results) });

@@ -22,7 +22,7 @@ export const hasOutage = (cluster: string, { results, failed }: Checks): boolean
 export function peerAfter({ cluster, peer }: MonitorState, results: readonly CheckResult[]): MonitorState['peer'] {
   const [own, other] = [cluster, peer?.name].map((name) => results.find((result) => result.cluster === name && result.isReachable));
   const isPrimary = other?.isPrimary ?? peer?.isPrimary ?? false;
-  const next = own === undefined ? peer : (own.peer ?? (isPrimary ? peer : null));
+  const next = own === undefined ? peer : (own.peer ?? (isPrimary || other?.peer?.name === cluster ? peer : null));
   return next && { ...next, isPrimary };
 }
 
