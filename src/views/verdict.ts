@@ -1,7 +1,7 @@
 // Formats a verdict: the problems with their remedies, a summary sentence, and the next command.
 import { quoteShellArg } from '../errors/shell-quote.js';
-import { CHECK_NOT_SELECTED_MESSAGE, commandLine, firstSafeStep } from '../model/checks/check.js';
-import type { CheckReport, CheckStatus, HealthVerdict, RemedyCommand } from '../model/check.js';
+import { CHECK_NOT_SELECTED_MESSAGE, firstSafeStep, remedyText, withInventory } from '../model/checks/check.js';
+import type { CheckReport, CheckStatus, HealthVerdict } from '../model/check.js';
 import { mergeFindings, type MergedFinding } from './merge-findings.js';
 import { indentContinuationLines } from './terminal/sanitize.js';
 import type { TextStyle } from './terminal/style.js';
@@ -71,10 +71,6 @@ function findings(groups: readonly (readonly MergedFinding[])[], columns: number
   return [...text, ...(more > 0 ? [`(Fix these first. Use --json to see ${more} more suggested fixes.)`] : [])];
 }
 
-/** Without -i, a pasted command would act on the cluster of the default inventory. */
-const remedyText = ({ fix, commands }: CheckReport, inventory: string | null): string =>
-  commands.reduce((text, { argv }) => text.replaceAll(`"${commandLine({ argv })}"`, () => `"${withInventory(argv, inventory)}"`), fix);
-
 /** Formats each finding. The message goes on the same line if it fits, otherwise below. */
 function rows(shown: readonly MergedFinding[], columns: number): readonly string[] {
   const heads = shown.map(({ report }) => [paint(report.status, statusLabel(report)), report.id, report.target]);
@@ -110,14 +106,6 @@ function nextCommand([worst]: readonly CheckReport[], inventory: string | null):
   if (worst === undefined) return null;
   const { argv, host } = firstSafeStep(worst) ?? { argv: ['fams-ops', 'verify', '--explain', worst.id], host: null };
   return withInventory(host === null ? argv : ['fams-ops', 'exec', '--limit', host, '--', ...argv], inventory);
-}
-
-/** The command line, with -i for a fams-ops command. The flag goes before `--`, after which it would be an argument. */
-export function withInventory(argv: RemedyCommand['argv'], inventory: string | null): string {
-  if (inventory === null || argv[0] !== 'fams-ops') return commandLine({ argv });
-  const end = argv.includes('--') ? argv.indexOf('--') : argv.length;
-  // A remedy may name the inventory of another cluster.
-  return commandLine({ argv: argv.slice(0, end).includes('-i') ? argv : argv.toSpliced(end, 0, '-i', inventory) });
 }
 
 export const withInventoryFlag = (command: string, inventory: string | null): string =>

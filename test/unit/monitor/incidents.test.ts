@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { CheckReport } from '../../../src/model/check.js';
+import { ops, remedy } from '../../../src/model/checks/remedy.js';
 import type { HostFacts } from '../../../src/model/facts.js';
 import { advance, noticesFor, withAccepted } from '../../../src/features/monitor/model/incidents.js';
 import { isGapDelivered } from '../../../src/features/monitor/model/jobs.js';
@@ -191,6 +192,19 @@ it('reminds, and reports an independent fault and its end meanwhile', () => {
     'resolved fix host.service',
     'reminder fix host.disk',
   ]);
+});
+
+it('does not remind of a fault that has just ended', () => {
+  const lastRound = SETTINGS.remindMs / ROUND_MS + 2;
+  const notices = new Simulation().run(lastRound + 10, (round) => ({ reports: round <= lastRound ? brokerDown('a', round) : [] }));
+  expect(eventsOf(notices)).toEqual(['alert', 'resolved']);
+});
+
+it('names the inventory in the remedies for a cluster of a pair', () => {
+  const reports = [{ ...report('host.service', 'a/kafka', 'crit'), ...remedy`Read ${ops.logs('kafka')}, then run ${ops.provision}.` }];
+  expect(problemsOf({ cluster: 'west', reports, facts: [], command: null, inventory: 'west.yaml' }).problems[0]?.remedy).toBe(
+    'Read "fams-ops logs kafka -i west.yaml", then run "fams-ops provision -i west.yaml".',
+  );
 });
 
 it('resolves a fault while an unrelated one of the same message lasts', () => {

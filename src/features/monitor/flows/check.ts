@@ -43,8 +43,9 @@ export async function checkOnce(skip: readonly string[] | null, options: FlowOpt
     const facts = [...evidence.hosts(factsSource).values()].flatMap((read) => (read.ok ? [read.value] : []));
     const record = resolved.mirror?.record;
     const isPaired = record?.role === 'primary' || record?.role === 'standby';
+    const inventory = isPaired || skip !== null ? cluster.file : undefined;
     return {
-      ...problemsOf({ cluster: cluster.name, reports: verdict.checks, facts, command }),
+      ...problemsOf({ cluster: cluster.name, reports: verdict.checks, facts, command, inventory }),
       version: packageVersion(),
       cluster: cluster.name,
       settings,

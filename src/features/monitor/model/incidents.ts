@@ -162,14 +162,16 @@ export const currentProblemsOf = (tracks: readonly Track[], id: string): Problem
 /** The most urgent first. Open incidents are reminded of together. */
 export function noticesFor(receiver: string, { tracks, incidents }: Alerts, now: number, remindMs: number): readonly Notice[] {
   const owed = incidents.filter(({ accepted }) => receiver in accepted);
-  const isReminderDue = owed.some(
-    ({ accepted, resolvedAt }) => resolvedAt === null && Math.abs(now - (accepted[receiver] ?? now)) >= remindMs,
-  );
+  // A problem that has come and gone keeps its incident open for a while.
+  const isOngoing = (id: string): boolean => tracks.some((track) => track.incident === id && isPresent(track));
+  const isReminderDue = owed.some(({ id, accepted }) => isOngoing(id) && Math.abs(now - (accepted[receiver] ?? now)) >= remindMs);
   return owed
     .flatMap(({ accepted, ...incident }): readonly Notice[] => {
       if (incident.resolvedAt !== null) return [{ ...incident, event: 'resolved' }];
       const event = accepted[receiver] === null ? 'alert' : 'reminder';
-      return event === 'alert' || isReminderDue ? [{ ...incident, event, problems: currentProblemsOf(tracks, incident.id) }] : [];
+      return event === 'alert' || (isReminderDue && isOngoing(incident.id))
+        ? [{ ...incident, event, problems: currentProblemsOf(tracks, incident.id) }]
+        : [];
     })
     .toSorted((a, b) => a.event.localeCompare(b.event) || a.severity.localeCompare(b.severity));
 }

@@ -1,6 +1,6 @@
 // Turns the findings of one verify into its root causes.
 import type { CheckReport } from '../../../model/check.js';
-import { findingKey, reads, remedy } from '../../../model/checks/check.js';
+import { findingKey, reads, remedy, remedyText } from '../../../model/checks/check.js';
 import type { HostFacts } from '../../../model/facts.js';
 import { groupBy } from '../../../util/collections.js';
 import { HOUR_MS } from '../../../util/units.js';
@@ -35,6 +35,8 @@ export interface Verification {
   readonly facts: readonly HostFacts[];
   /** The command that holds the cluster lock. */
   readonly command: string | null;
+  /** For a cluster of a pair, whose remedies must not be run on the other one. */
+  readonly inventory?: string | undefined;
 }
 
 export function problemsOf(verification: Verification): Pick<CheckResult, 'problems' | 'masked' | 'unknown'> {
@@ -69,7 +71,7 @@ export function problemsOf(verification: Verification): Pick<CheckResult, 'probl
       cluster: verification.cluster,
       subject,
       severity,
-      remedy: cause.fix,
+      remedy: remedyText(cause, verification.inventory ?? null),
       consequences: listed,
       moreConsequences: others.length - listed.length,
       excusedMs,
@@ -140,7 +142,7 @@ function withCrashLoop(report: CheckReport, facts: readonly HostFacts[]): CheckR
     ...report,
     status: livedSeconds <= CRASH_LOOP.criticalSeconds ? 'crit' : 'warn',
     message: `keeps crashing (${service.restarts} restarts): ${service.lastExit}`,
-    fix: report.fix || remedy`Check ${reads('fams-ops logs', report.target.slice(host.host.length + 1))}, and fix the cause.`.fix,
+    ...(report.fix === '' && remedy`Check ${reads('fams-ops logs', report.target.slice(host.host.length + 1))}, and fix the cause.`),
   };
 }
 
