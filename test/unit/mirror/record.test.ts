@@ -4,8 +4,9 @@ import { recordStore } from '../../../src/features/mirror/flows/member/host-stat
 import { mirrorRecordPath } from '../../../src/features/mirror/model/names.js';
 import { formatMirrorRecord, recordedMirrorOf } from '../../../src/features/mirror/model/record.js';
 import type { MirrorRecord } from '../../../src/features/mirror/model/state.js';
+import { hostDirsOf } from '../../../src/service-files/paths.js';
 import { kraftCluster } from '../../support/fixtures/kraft-facts.js';
-import { fileOf, freshHost } from '../../support/fixtures/facts.js';
+import { dirOf, fileOf, freshHost } from '../../support/fixtures/facts.js';
 
 const peer = { name: 'west', clusterId: 'id', inventory: 'west.yaml' };
 const RECORD: MirrorRecord = { role: 'primary', epoch: 1, phase: null, peer, topics: [], denied: [], takeover: [] };
@@ -30,4 +31,19 @@ it('tolerates a damaged copy on a minority of the hosts', () => {
 
 it('does not trust one intact copy of three, because the damaged ones may have had a later role', () => {
   expect(() => read(2)).toThrow('Could not read the mirror record on a majority');
+});
+
+it.each([
+  [['kafka'], false],
+  [['spark-worker'], true],
+  [[], true],
+] as const)('a new host with the roles %j and no copy leaves the record complete: %s', (roles, expected) => {
+  const { resolved } = kraftCluster({ hosts: ['127.0.0.1', { address: '127.0.0.2', roles }] });
+  const { cluster } = resolved;
+  const facts = new Map(
+    cluster.hosts.map((host) => [host.name, freshHost(host.name, { dirs: { [hostDirsOf(cluster, host).conf]: dirOf([]) } })]),
+  );
+  const mirror = { record: RECORD, revision: 7, outdated: ['127.0.0.2'] };
+  const store = recordStore('east', { resolved: { ...resolved, mirror }, facts, live: { session: () => expect.unreachable() } });
+  expect(store.isRecordComplete()).toBe(expected);
 });

@@ -20,7 +20,7 @@ export interface PairMember {
   readonly brokerHosts: readonly string[];
   /** The record that was last read or saved; null if there has never been one. */
   record(): MirrorRecord | null;
-  /** False if a reachable host lacks that record. */
+  /** False if a reachable host of Kafka or Connect lacks that record. */
   isRecordComplete(): boolean;
   save(record: MirrorRecord): Promise<void>;
   comparisons(): Promise<readonly SavedComparison[]>;

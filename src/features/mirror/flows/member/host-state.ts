@@ -100,10 +100,12 @@ export function recordStore(name: string, context: HostContext): RecordStore {
   );
   if (!isMajority(intact.copies, intact.members)) throw noMajorityError('read', name, mirror?.damaged);
   const hosts = configuredHosts(context);
+  // Only `launch` sets up the other hosts, and it writes no record.
+  const required = hosts.filter(({ roles }) => roles.some((role) => ['controller', KAFKA_COMPONENT, CONNECT].includes(role)));
   let current = mirror ?? { record: null, revision: 0, outdated: [] };
   return {
     record: () => current.record,
-    isRecordComplete: () => !hosts.some((host) => current.outdated.includes(host.name)),
+    isRecordComplete: () => !required.some((host) => current.outdated.includes(host.name)),
     async save(record) {
       // The revision is a timestamp, so that it also exceeds one that a killed run has left on a host that is down now.
       const revision = Math.max(current.revision + 1, Date.now());
