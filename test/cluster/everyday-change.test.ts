@@ -1,5 +1,6 @@
 // A change of only topics, ACLs or quotas starts no JVM, and is still verified and recorded.
 import { beforeAll, expect, it } from 'vitest';
+import { waitForCdsDumps } from '../support/bed/cds.js';
 import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
 import type { TestInventory } from '../support/bed/inventory.js';
 import { KAFKA_4, type StreamingGeneration } from '../support/bed/streaming-generations.js';
@@ -31,6 +32,7 @@ describeGenerations('an everyday change', optionsFor, ({ bed, fams, generation }
   const users = ['shop', 'billing'].map((name) => ({ name, read: ['orders'], write: ['orders'], quota: { produce: '5MB' } }));
 
   beforeAll(async () => {
+    await waitForCdsDumps(bed, [HOST]);
     expect(await bed.exec(HOST, ['sh', '-ec', START_COUNTING])).toMatchObject({ code: 0 });
   });
 

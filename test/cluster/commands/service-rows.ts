@@ -14,9 +14,10 @@ import { DEADLINE_MS, ORDERS, PARTITIONS, type SharedCluster } from './shared-cl
 const OTHER_MACHINE = 'desk7';
 const KILLED = /^exited with status 137 \(signal KILL\) .*and was restarted$/;
 
+/** Without the JVM that may be writing a CDS archive. */
 async function jvmCounts({ bed }: SharedCluster): Promise<readonly number[]> {
   const commands = await Promise.all(HOSTS.map((host) => new Faults(bed).commands(host)));
-  return commands.map((lines) => lines.filter((line) => /^\S*java /.test(line)).length);
+  return commands.map((lines) => lines.filter((line) => /^\S*java /.test(line) && !line.includes('/new.jsa')).length);
 }
 
 export const SERVICE_ROWS: readonly Row[] = [

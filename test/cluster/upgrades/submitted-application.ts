@@ -8,7 +8,7 @@ import { OffsetSamplers } from '../../support/bed/offset-samplers.js';
 import { compileApplication, unpackSpark, EXECUTOR_HOSTNAME } from '../../support/clients/spark-applications.js';
 import { TOPIC } from '../../support/bed/streaming-generations.js';
 import { waitUntil } from '../../support/runner/wait-until.js';
-import { type Scenario } from './suite.js';
+import type { Scenario } from './suite.js';
 
 const HOSTS = [1, 2, 3];
 const TIMEOUT_MS = 180_000;

@@ -4,7 +4,7 @@ import type { ClusterOptions } from '../../support/bed/cluster-fixture.js';
 import { describeRun } from '../../support/bed/fams.js';
 import { CONFIG } from '../../support/faults/faults.js';
 import { waitUntil } from '../../support/runner/wait-until.js';
-import { type Scenario } from './suite.js';
+import type { Scenario } from './suite.js';
 
 /** With two brokers, producers stop when one is down. */
 const TWO_BROKERS = ['kafka.topic-settings'];
