@@ -1,6 +1,7 @@
 // Formats a verdict: the problems with their remedies, a summary sentence, and the next command.
 import { quoteShellArg } from '../errors/shell-quote.js';
-import { CHECK_NOT_SELECTED_MESSAGE, firstSafeStep, remedyText, withInventory } from '../model/checks/check.js';
+import { CHECK_NOT_SELECTED_MESSAGE, firstSafeStep } from '../model/checks/check.js';
+import { remedyText, withInventory } from '../model/checks/remedy-text.js';
 import type { CheckReport, CheckStatus, HealthVerdict } from '../model/check.js';
 import { mergeFindings, type MergedFinding } from './merge-findings.js';
 import { indentContinuationLines } from './terminal/sanitize.js';

@@ -27,7 +27,8 @@ import { groupFindingsByRemedy, type FindingGroup } from './faults.js';
 import { dashboardRowOfFinding, toGroupsView, toHostsView, toTopicsView } from './tables.js';
 import { roundToHundredths, sanitizeDisplayName, sanitizeDisplayText, memoizeLast, toSection } from './sections.js';
 import { featureRowOfFinding, createFeatureSections } from '../../registry/views.js';
-import { commandLine, firstSafeStep, withInventory } from '../../model/checks/remedy.js';
+import { commandLine, firstSafeStep } from '../../model/checks/remedy.js';
+import { withInventory } from '../../model/checks/remedy-text.js';
 
 const MAX_FAULTS = 20;
 const MAX_FINDINGS = 12;

@@ -1,6 +1,7 @@
 // Turns the findings of one verify into its root causes.
 import type { CheckReport } from '../../../model/check.js';
-import { findingKey, reads, remedy, remedyText } from '../../../model/checks/check.js';
+import { findingKey, reads, remedy } from '../../../model/checks/check.js';
+import { remedyText } from '../../../model/checks/remedy-text.js';
 import type { HostFacts } from '../../../model/facts.js';
 import { groupBy } from '../../../util/collections.js';
 import { HOUR_MS } from '../../../util/units.js';
