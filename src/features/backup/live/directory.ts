@@ -4,7 +4,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { AppError } from '../../../errors/app-error.js';
+import { AppError, errorMessageOf } from '../../../errors/app-error.js';
 import { formatList } from '../../../util/text.js';
 import {
   damagedBackupError,
@@ -108,12 +108,16 @@ export async function openBackup(dir: string): Promise<Backup> {
 /** After a failover, the monitor backs up the new primary to a subdirectory, which a restore of this backup does not read. */
 export async function newerBackupNotes({ dir, manifest }: Backup): Promise<readonly string[]> {
   const names = (await listDirectory(dir)).filter((name) => name.startsWith('cluster-'));
-  const nested = await Promise.all(names.map((name) => openBackup(join(dir, name)).catch(() => null)));
-  return nested.flatMap((other) =>
-    other === null || other.manifest.at <= manifest.at
-      ? []
-      : `${other.dir} has a newer backup, made of ${other.identity.source} after a failover. Restore the mirrored topics from there.`,
-  );
+  const notesOn = async (path: string): Promise<readonly string[]> => {
+    try {
+      const other = await openBackup(path);
+      if (other.manifest.at <= manifest.at) return [];
+      return [`${path} has a newer backup, made of ${other.identity.source} after a failover. Restore the mirrored topics from there.`];
+    } catch (error) {
+      return [`${path} may have newer records from after a failover, but cannot be opened. ${errorMessageOf(error)}`];
+    }
+  };
+  return (await Promise.all(names.map((name) => notesOn(join(dir, name))))).flat();
 }
 
 export interface ClaimedDirectory {

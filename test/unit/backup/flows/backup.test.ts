@@ -174,6 +174,14 @@ describe('backup', () => {
     expect((await checkBackup(dir, options)).result.notes).toEqual([]);
   });
 
+  it('names the backup of the other cluster of a pair if it cannot be opened', async () => {
+    await backUpOn(100);
+    const other = join(dir, 'cluster-west');
+    await runBackup({ ...source, name: 'west' }, { ...DEFAULTS, dir: other, topics: [], keepMs: null }, options);
+    for (const name of readdirSync(other)) if (name.startsWith('manifest-')) rmSync(join(other, name));
+    expect((await checkBackup(dir, options)).result.notes).toEqual([expect.stringMatching(/cluster-west may have newer.*no manifest/)]);
+  });
+
   it('is partial while the same transaction blocks a partition', async () => {
     log.openFrom = 5;
     await backUpOn(100);
