@@ -1,4 +1,4 @@
-// `released.mjs COMMIT`: adds the commands, flags, keys, check ids and error codes of a release to test/unit/inventory/released.json.
+// `released.mjs COMMIT`: adds the commands, flags, keys, check ids, error codes and metrics of a release to released.json.
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -51,6 +51,7 @@ const released = {
   inventory: union(known.inventory, keysOf(JSON.parse(read('inventory/schema.json')), [])).toSorted(),
   limits,
   hostChecks: union(known.hostChecks, hostChecks).toSorted(),
+  metrics: union(known.metrics, matches(git('grep', '-h', 'fams_ops_', commit, '--', 'src'), /(?<=')fams_ops_\w+(?=')/g)).toSorted(),
   errors: union(known.errors, matches(read('docs/errors.md'), /(?<=^\| `)[A-Z_]+(?=` +\| \d)/gm)).toSorted(),
 };
 writeFileSync(FILE, await format(JSON.stringify(released), { ...(await resolveConfig(FILE)), parser: 'json' }));

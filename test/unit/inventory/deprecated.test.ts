@@ -1,5 +1,5 @@
 // Backward compatibility with the keys, limits, check ids, commands and flags listed in `released.json`.
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import Verify from '../../../src/commands/verify.js';
 import { zkTopicConfigKeys } from '../../../src/kafka/zk/config/keys.js';
@@ -15,6 +15,7 @@ interface Released {
   /** The last release whose names `npm run released` has added. */
   readonly release: string;
   readonly errors: readonly string[];
+  readonly metrics: readonly string[];
   readonly commands: Readonly<Record<string, readonly string[]>>;
   /** Key paths, such as `kafka.bundle`. */
   readonly inventory: readonly string[];
@@ -47,6 +48,12 @@ describe('released names', () => {
   it('error codes are still documented', () => {
     const page = read('../../../docs/errors.md');
     expect(released.errors.filter((code) => !page.includes(`\`${code}\``))).toEqual([]);
+  });
+
+  it('metrics are still defined', () => {
+    const files = readdirSync(new URL('../../../src', import.meta.url), { recursive: true, encoding: 'utf8' });
+    const sources = files.filter((file) => file.endsWith('.ts')).map((file) => read(`../../../src/${file}`));
+    expect(released.metrics.filter((name) => !sources.some((text) => text.includes(`'${name}'`)))).toEqual([]);
   });
 
   it('inventory keys are still in the schema', () => {
