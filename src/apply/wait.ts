@@ -21,7 +21,7 @@ interface WaitOptions {
 const MIN_INTERVAL_MS = 50;
 const MAX_INTERVAL_MS = 2000;
 /** Poll interval as a fraction of the time since the status last changed. Changes come in bursts, so poll faster after one. */
-const IDLE_BACKOFF_RATIO = 1 / 8;
+const IDLE_BACKOFF_RATIO = 1 / 16;
 /** Minimum poll interval as a fraction of the total elapsed time, so that polling slows down even if the status keeps changing. */
 const ELAPSED_BACKOFF_RATIO = 1 / 64;
 

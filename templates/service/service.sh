@@ -71,11 +71,11 @@ clock() {
   up=${up%%.*}
 }
 
-# Polls quickly at first, then less often.
+# Polls quickly for as long as a usual restart takes, then less often.
 naps=0
 nap() {
   naps=$((naps + 1))
-  if [ "$naps" -lt 20 ]; then sleep 0.1; else sleep 0.5; fi 2>/dev/null || sleep 1
+  if [ "$naps" -lt 60 ]; then sleep 0.1; else sleep 0.5; fi 2>/dev/null || sleep 1
 }
 
 # is_outdated: true if the running supervisor was started from an earlier supervise.sh.
