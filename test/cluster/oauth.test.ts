@@ -113,6 +113,7 @@ describe('OAuth logins', { timeout: 600_000 }, () => {
     [{ iss: 'https://127.0.0.1/v1/' }, 'from the issuer "https://127.0.0.1/v1/"'],
     [{ aud: undefined }, 'without an audience'],
     [{ scope: '' }, 'with an empty "scope" claim'],
+    [{ iat: undefined }, 'without the claim "iat"'],
     [{ exp: 1_000_000_000 }, 'that had expired'],
   ])('says why it has refused a genuine token with %o, until the user logs in', async (claims, reason) => {
     expect(await write(token(provider.sign({ sub: 'billing', ...claims })))).toMatch(/SASL/);

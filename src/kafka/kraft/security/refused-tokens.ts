@@ -5,7 +5,8 @@ import type { OAuthProvider } from '../../../model/cluster.js';
 import { isObject } from '../../../util/json.js';
 import { escapeInvisibleChars } from '../../../util/text.js';
 
-const CLAIMS = ['sub', 'iss', 'aud', 'exp', 'nbf', 'scope'] as const;
+const CLAIMS = ['sub', 'iss', 'aud', 'exp', 'iat', 'nbf', 'scope'] as const;
+const REQUIRED_CLAIMS = ['sub', 'exp', 'iat'] as const;
 
 /** A claim with several values has them separated by commas. */
 export interface RefusedToken extends Partial<Readonly<Record<(typeof CLAIMS)[number], string>>> {
@@ -29,7 +30,7 @@ export function explainRefusal(
   token: RefusedToken,
   { issuer, audience }: OAuthProvider,
 ): { readonly reason: string; readonly fix: Remedy } {
-  const { iss = '', aud = '', exp, nbf, scope, sub = '', refusedAt } = token;
+  const { iss = '', aud = '', exp, nbf, scope, refusedAt } = token;
   const provision = conditional(ops.provision);
   if (iss !== issuer)
     return {
@@ -52,10 +53,8 @@ export function explainRefusal(
       reason: hasExpired ? 'that had expired' : 'that was not valid yet',
       fix: remedy`Check the clocks of the broker and the provider, and that the client renews its token.`,
     };
-  if (sub.trim() === '' || exp === undefined)
-    return {
-      reason: `without the claim "${sub.trim() === '' ? 'sub' : 'exp'}"`,
-      fix: remedy`Add that claim to the tokens at the provider.`,
-    };
+  const missing = REQUIRED_CLAIMS.find((name) => (token[name] ?? '').trim() === '');
+  if (missing !== undefined)
+    return { reason: `without the claim "${missing}"`, fix: remedy`Add that claim to the tokens at the provider.` };
   return { reason: 'with the right issuer and audience', fix: remedy`Look for Kafka's reason in ${ops.logs('kafka')}.` };
 }

@@ -15,7 +15,7 @@ import org.jose4j.lang.JoseException;
 final class RefusedTokens {
   private static final int MAX_SUBJECTS = 20;
   private static final int MAX_CLAIM_LENGTH = 1000;
-  private static final List<String> CLAIMS = List.of("sub", "iss", "aud", "exp", "nbf", "scope");
+  private static final List<String> CLAIMS = List.of("sub", "iss", "aud", "exp", "iat", "nbf", "scope");
 
   /** JSON by subject, oldest first. */
   private final Map<String, String> claimsBySubject = new LinkedHashMap<>();
