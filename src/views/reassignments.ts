@@ -7,7 +7,7 @@ import { verdictForTier } from '../verify/tier.js';
 import { formatPostChangeVerdict } from './run-verdict.js';
 import { sumOf } from '../util/collections.js';
 
-export function reassignmentsText({ moves, movedBytes, logDirMoves = [], notes, verify }: ReassignResult): string {
+export function reassignmentsText({ moves, movedBytes, logDirMoves = [], actions, notes, verify }: ReassignResult): string {
   const noteLines = formatRunNotes(notes);
   const rows = moves.map(({ topic, partition, from, to, bytes, outcome }) => [
     `${topic}/${partition}`,
@@ -29,7 +29,8 @@ export function reassignmentsText({ moves, movedBytes, logDirMoves = [], notes, 
       : [`Replicas ${verify === null ? 'to move' : 'moved'} between log directories: ${logDirMoves.length} (${logDirSize}).`];
   if (verify === null) {
     const count = moves.length === 0 ? 'No partitions to reassign.' : `Partitions to reassign: ${moves.length}.`;
-    return [...planTable, ...noteLines, count, ...logDirTotals].join('\n');
+    const risks = new Set(actions.flatMap((action) => action.risks.map(({ name, detail }) => `risk ${name}: ${detail}`)));
+    return [...planTable, ...noteLines, ...risks, count, ...logDirTotals].join('\n');
   }
   const done = moves.filter(({ outcome }) => outcome === 'changed').length;
   const totals = `Partitions reassigned: ${done} (${formatDecimalBytes(movedBytes)} copied).`;

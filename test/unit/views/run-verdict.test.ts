@@ -60,3 +60,10 @@ it('prints under --quiet only the findings that decided the exit code', () => {
   expect(reassignmentErrorLines(deployResult(OK, LAG, ISR))).toEqual(errors);
   expect(deployErrorLines({ verify: null, unreachable: ['n2'] })).toEqual(['error: n2 is unreachable and was skipped.']);
 });
+
+it('shows each risk of a planned reassignment once', () => {
+  const risks = [{ name: 'data-loss', detail: 'a replica lacks records', lasting: true }] as const;
+  const action = { id: 'a', host: 'h', component: 'kafka', kind: 'reassign', summary: '', risks } as const;
+  const text = reassignmentsText({ ...deployResult(), actions: [action, action], moves: [], movedBytes: 0, leastBytes: 0, verify: null });
+  expect(text.match(/^risk .*/gm)).toEqual(['risk data-loss: a replica lacks records']);
+});
