@@ -18,10 +18,10 @@ export default class Stop extends BaseCommand<typeof Stop, ServiceControlResult>
     allow: Flags.string({
       multiple: true,
       multipleNonGreedy: true,
-      options: ['downtime', 'min-isr', 'quorum', 'programs', 'older-release'],
+      options: ['downtime', 'min-isr', 'quorum', 'data-loss', 'programs', 'older-release'],
       helpValue: 'RISK',
       summary:
-        'Accept a risk by name: downtime, min-isr or quorum (skip the prompt), programs (kill Spark applications), older-release (stop services set up by a newer fams-ops).',
+        'Accept a risk by name: downtime, min-isr or quorum (skip the prompt), data-loss (a replica lacks segments), programs (kill Spark applications), older-release (stop services set up by a newer fams-ops).',
     }),
   };
 

@@ -15,6 +15,8 @@ export interface IncompleteReplica extends PartitionId {
   readonly to: number | null;
   /** The in-sync brokers that have these records on disk. */
   readonly sources: readonly number[];
+  /** True while the running broker still serves the deleted files. */
+  readonly isOpen?: boolean;
 }
 
 export interface ReplicaComparison {

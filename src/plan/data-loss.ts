@@ -48,7 +48,7 @@ export function withDataLossRisks(
   return stages.map((stage) => ({ ...stage, late, before }));
 }
 
-const removesDataOf = ({ dataDirs }: PlacedInstance['layout'], action: Action): boolean =>
+export const removesDataOf = ({ dataDirs }: PlacedInstance['layout'], action: Action): boolean =>
   action.kind === 'remove' && dataDirs.some(({ path }) => path === action.path);
 
 /** @param leaving ids of all departing brokers */

@@ -1,5 +1,5 @@
 // Invariant: unless the user accepts it, no action lets a replica lead or be copied that is incomplete or could not be checked, and none
-// removes the last replica that could show what another one lacks.
+// stops or removes the last replica that could show what another one lacks.
 import { incompleteReplicaRemedy } from '../model/checks/incomplete-replica-remedy.js';
 import { replicaName } from '../model/corruption.js';
 import { describeIncomplete, type IncompleteReplica, type ReplicaComparison } from '../model/incomplete-replicas.js';
@@ -16,6 +16,7 @@ export interface BrokerChange {
   readonly broker: number;
   readonly starts: boolean;
   readonly stops: boolean;
+  readonly deletesData?: boolean;
 }
 
 export interface ComparedCluster {
@@ -25,6 +26,8 @@ export interface ComparedCluster {
   readonly hosts: ReadonlyMap<number, string>;
   /** The brokers that the plan stops and does not start again. */
   readonly stopped: ReadonlySet<number>;
+  /** The running brokers whose host SSH cannot reach. */
+  readonly unreachable: ReadonlySet<number>;
   /** Whether the Kafka generation has `replace --replica`. */
   readonly canReplace: boolean;
 }
@@ -37,12 +40,16 @@ export interface ReplicaGuard {
 export const restartsBroker = (action: Action): boolean =>
   action.kind === 'segments-restart' || componentsRestartedBy(action).includes(KAFKA_COMPONENT);
 
+const uncheckedRisk = (host: string, reason: string): Risk => ({
+  name: 'data-loss',
+  detail: `could not check that the replicas on ${host} are complete: ${reason}`,
+  lasting: true,
+  remedy: 'Run "fams-ops verify" for the cause, and try again once it is gone.',
+});
+
 function unreadReplicaRisks(host: string, { unread }: ReplicaComparison): readonly Risk[] {
   const reason = unread.get(host);
-  const remedy = 'Run "fams-ops verify" for the cause, and try again once it is gone.';
-  return reason === undefined
-    ? []
-    : [{ name: 'data-loss', detail: `could not check that the replicas on ${host} are complete: ${reason}`, lasting: true, remedy }];
+  return reason === undefined ? [] : [uncheckedRisk(host, reason)];
 }
 
 /** For a start while Kafka's metadata cannot be read. The intact replicas must lead before the others can be copied from them. */
@@ -60,23 +67,39 @@ export function blindStartRisks(host: string, comparison: ReplicaComparison, bro
 const discardedBy = (replicas: readonly IncompleteReplica[]): string =>
   `${formatList(replicas.map(describeIncomplete), 3)}, and would discard those records as the leader`;
 
+const lastCopyOf = (replicas: readonly IncompleteReplica[]): string =>
+  `${formatList(replicas.map(describeIncomplete), 3)}, and no broker with those records would be left running`;
+
 export function replicaGuardOf(cluster: ComparedCluster): ReplicaGuard {
-  const { comparison, metadata, hosts, stopped } = cluster;
+  const { comparison, metadata, hosts, stopped, unreachable } = cluster;
+  const leavesOne = metadata.brokers.some(({ id }) => !stopped.has(id));
   const states = new Map(activePartitions(metadata).map((state) => [replicaName(state), state]));
   const isUnread = (broker: number): boolean => comparison.unread.has(hosts.get(broker) ?? '');
   const unreadRisks = (brokers: readonly number[]): readonly Risk[] =>
     [...new Set(brokers)].flatMap((broker) => unreadReplicaRisks(hosts.get(broker) ?? '', comparison));
 
-  function risksOfChange({ action, broker, starts, stops }: BrokerChange): readonly Risk[] {
+  /** The incomplete replicas whose missing records this broker may be the last to have. */
+  function dependentsOf({ broker, deletesData }: BrokerChange): readonly IncompleteReplica[] {
+    return comparison.incomplete.filter((replica) => {
+      if (replica.sources.some((source) => source !== broker && !stopped.has(source))) return false;
+      if (deletesData === true) return states.get(replicaName(replica))?.replicas.includes(broker) === true;
+      return replica.broker === broker ? replica.isOpen === true : replica.sources.includes(broker);
+    });
+  }
+
+  function risksOfChange(change: BrokerChange): readonly Risk[] {
+    const { action, broker, starts, stops } = change;
+    const dependents = starts ? [] : dependentsOf(change);
+    if (dependents.length > 0) return risksOf(dependents, cluster, lastCopyOf);
     if (starts && isUnread(broker)) return unreadRisks([broker]);
-    const led = stops ? [...states].filter(([, { leader }]) => leader === broker) : [];
+    const led = stops && leavesOne ? [...states].filter(([, { leader }]) => leader === broker) : [];
     const successors = new Map(led.map(([name, state]) => [name, successorsOf(state, stopped)]));
     const isCopied = (replica: IncompleteReplica): boolean =>
       action.kind === 'replica-set-aside' && replicaName(action.replica) === replicaName(replica);
     const canLead = (replica: IncompleteReplica): boolean =>
       replica.broker === broker ? starts : successors.get(replicaName(replica))?.includes(replica.broker) === true;
     const atRisk = comparison.incomplete.filter((replica) => !isCopied(replica) && canLead(replica));
-    return [...risksOfLeading(atRisk, cluster), ...unreadRisks([...successors.values()].flat())];
+    return [...risksOf(atRisk, cluster, discardedBy), ...unreadRisks([...successors.values()].flat())];
   }
 
   /** A kept replica can become the preferred leader, which Kafka then elects by itself. New replicas are copied from the leader. */
@@ -87,7 +110,12 @@ export function replicaGuardOf(cluster: ComparedCluster): ReplicaGuard {
     const atRisk = comparison.incomplete.filter((one) => replicaName(one) === replicaName(move) && sources.includes(one.broker));
     // A gap shows only beside a peer, so a single readable replica proves nothing.
     const isCompared = isr.filter((broker) => !isUnread(broker)).length > 1;
-    return [...risksOfLeading(atRisk, cluster), ...unreadRisks(isCompared ? sources : [...sources, ...isr])];
+    const unseen = kept.length < move.from.length ? kept.filter((broker) => unreachable.has(broker)) : [];
+    return [
+      ...risksOf(atRisk, cluster, discardedBy),
+      ...unreadRisks(isCompared ? sources : [...sources, ...isr]),
+      ...unseen.map((broker) => uncheckedRisk(hosts.get(broker) ?? '', 'SSH cannot reach the host')),
+    ];
   }
 
   return { risksOfChange, risksOfMove };
@@ -100,11 +128,15 @@ function successorsOf({ leader, replicas, isr }: PartitionState, stopped: Readon
   return last === -1 ? candidates : candidates.slice(0, last + 1);
 }
 
-function risksOfLeading(atRisk: readonly IncompleteReplica[], { comparison, metadata, canReplace }: ComparedCluster): readonly Risk[] {
+function risksOf(
+  atRisk: readonly IncompleteReplica[],
+  { comparison, metadata, canReplace }: ComparedCluster,
+  describe: (replicas: readonly IncompleteReplica[]) => string,
+): readonly Risk[] {
   const byHost = groupBy(comparison.incomplete, ({ host }) => host);
   return [...groupBy(atRisk, ({ host }) => host)].map(([host, own]) => ({
     name: 'data-loss',
-    detail: discardedBy(own),
+    detail: describe(own),
     lasting: true,
     remedy: incompleteReplicaRemedy(byHost.get(host) ?? own, canReplace && registeredBrokerIds(metadata).has(own[0].broker)).fix,
   }));

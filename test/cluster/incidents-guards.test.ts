@@ -51,6 +51,23 @@ describeGenerations(
       for (const { name } of topics) await expectAllRecords(name, 2);
     });
 
+    it('keeps the last intact replica running, and remembers a deleted segment after a stop', async () => {
+      const replicas = (await kcat.metadata()).topics.find(({ topic }) => topic === 'orders')?.partitions[0]?.replicas ?? [];
+      const [leader = NaN, ...followers] = replicas.map(({ id }) => id + 1);
+      for (const host of followers) await deleteFirstSegment(host, 'orders');
+      const destroy = ['destroy', '--confirm', 'fams', '--data', '--limit', bed.address(leader)];
+      for (const argv of [['stop', '--yes'], destroy])
+        expect((await fams.fail(5, 'RISK_REFUSED', ...argv)).what).toContain('no broker with those');
+      for (const host of followers) {
+        await fams.succeed('stop', ...brokerOn(host), '--allow', 'data-loss');
+        expect(await shell(host, 'ls kafka-logs/orders-0')).toContain(`${FIRST_SEGMENT}.lost`);
+        expect((await fams.fail(5, 'RISK_REFUSED', 'start')).todo.join()).toContain('kafka-logs/orders-0');
+        await shell(host, 'rm -r kafka-logs/orders-0');
+        await fams.succeed('start');
+      }
+      for (const host of followers) await expectAllRecords('orders', host);
+    });
+
     it.runIf(generation === KAFKA_4)('copies one replica with replace, and holds back a stopped broker that lacks segments', async () => {
       await deleteFirstSegment(1, 'orders');
       await fams.succeed('replace', bed.address(1), '--replica', 'orders-0');
@@ -67,7 +84,7 @@ describeGenerations(
       await expectAllRecords('clicks', 3);
     });
 
-    it.runIf(generation === KAFKA_4)('holds back a stopped broker that lacks a segment in the middle', async () => {
+    it('holds back a stopped broker that lacks a segment in the middle', async () => {
       await fams.succeed('stop', ...brokerOn(1));
       await shell(1, 'rm "$(ls kafka-logs/clicks-0/*.log | sed -n 2p)"');
       expect((await fams.fail(5, 'RISK_REFUSED', 'start')).todo.join()).toContain('kafka-logs/clicks-0');
@@ -76,9 +93,9 @@ describeGenerations(
       await expectAllRecords('clicks', 1);
     });
 
-    it.runIf(generation === KAFKA_4)('reports that gap once the broker runs again, and copies the replica again', async () => {
+    it.each(['rm', 'truncate -s 0'])('reports a gap from %s once the broker runs again, and copies the replica again', async (command) => {
       await fams.succeed('stop', ...brokerOn(1));
-      await shell(1, 'rm "$(ls kafka-logs/clicks-0/*.log | sed -n 2p)"');
+      await shell(1, `${command} "$(ls kafka-logs/clicks-0/*.log | sed -n 2p)"`);
       await fams.run('start', '--allow', 'data-loss');
       const [finding] = await problems('kafka.corruption');
       expect([finding?.status, finding?.message]).toEqual(['crit', expect.stringContaining('has lost the files')]);

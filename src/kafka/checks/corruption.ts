@@ -72,10 +72,12 @@ const UNREAD_GROUPS = 'could not read the consumer groups, so the offsets at whi
 
 function incompleteReplicas({ incomplete, unread }: ReplicaComparison, canReplace: boolean, current: ClusterMetadata): readonly Finding[] {
   const registered = registeredBrokerIds(current);
+  const byPartition = groupBy(incomplete, partitionName);
+  const describe = (name: string): string => (byPartition.get(name) ?? []).map(describeIncomplete).join('; ');
   return [
     ...[...groupBy(incomplete, ({ host }) => host).values()].flatMap((own) => {
       const fix = incompleteReplicaRemedy(own, canReplace && registered.has(own[0].broker));
-      return own.map((replica) => crit(partitionName(replica), 1, describeIncomplete(replica), fix));
+      return own.map(partitionName).map((name) => crit(name, 1, describe(name), fix));
     }),
     ...[...unread].map(([host, reason]) => unknown(host, `could not compare its replicas: ${reason}`, 'Try again in a minute.')),
   ];

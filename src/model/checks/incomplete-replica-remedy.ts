@@ -1,4 +1,5 @@
 // How to get the records of incomplete replicas back.
+import { formatList } from '../../util/text.js';
 import type { Remedy } from '../check.js';
 import { replicaName } from '../corruption.js';
 import type { IncompleteReplica } from '../incomplete-replicas.js';
@@ -10,8 +11,11 @@ import { changes, conditional, destroys, on, ops, remedy, restarts } from './rem
  */
 export function incompleteReplicaRemedy(replicas: readonly [IncompleteReplica, ...IncompleteReplica[]], canReplace: boolean): Remedy {
   const [{ host, ...first }] = replicas;
-  if (replicas.some(({ sources }) => sources.length === 0))
+  const sourceless = replicas.filter(({ sources }) => sources.length === 0);
+  if (sourceless.some(({ isOpen }) => isOpen === true))
     return remedy`No in-sync replica has all of these records on disk, but the broker serves them until it stops. To keep them, run ${conditional(changes('fams-ops backup DIR'))}. To give them up, run ${conditional(destroys('fams-ops restart kafka --limit', host, '--allow', 'data-loss'))}.`;
+  if (sourceless.length > 0)
+    return remedy`No running replica of ${formatList(sourceless.map(replicaName), 3)} is complete, so delete none. Start the other brokers first. If each replica lacks other records, stop this broker, and copy its missing segment files from a peer.`;
   if (canReplace && replicas.length === 1)
     return remedy`Run ${restarts('fams-ops replace', host, '--replica', replicaName(first))}, which copies an intact replica.`;
   const stop = conditional(restarts('fams-ops stop kafka --limit', host));

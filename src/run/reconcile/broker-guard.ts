@@ -5,6 +5,8 @@ import { kafkaGenerationOf } from '../../kafka/index.js';
 import type { Action, Risk, Stage } from '../../model/plan/action.js';
 import { harmfulClocks } from '../../model/queries/clocks.js';
 import { instanceHoldsData, KAFKA_COMPONENT, placedInstancesOf, quorumMembersOf, runningBrokerId } from '../../model/queries/instances.js';
+import { registeredBrokerIds } from '../../model/queries/topics.js';
+import { removesDataOf } from '../../plan/data-loss.js';
 import { blindStartRisks, replicaGuardOf, restartsBroker, type BrokerChange } from '../../plan/incomplete-replica-risks.js';
 import type { ClusterObservation } from '../observe.js';
 import type { HostFacts } from '../../model/facts.js';
@@ -20,15 +22,19 @@ export async function guardBrokers(stages: readonly Stage[], observation: Observ
   const actions = stages.flatMap((stage) => stage.actions);
   const changes = brokerChangesOf(actions, observation);
   const moves = actions.filter((action) => action.kind === 'reassign');
-  if (changes.length + moves.length === 0) return stages;
+  if (moves.length === 0 && !changes.some(({ starts }) => starts || metadata.ok)) return stages;
   const riskOfHost = async ({ action, starts }: BrokerChange): Promise<readonly Risk[]> =>
     starts ? hostRisks(action, observation, context) : [];
   const [comparison, ofHosts] = await Promise.all([compare(observation, context), Promise.all(changes.map(riskOfHost))]);
   const hosts = new Map(placedInstancesOf(resolved, KAFKA_COMPONENT).map((broker) => [runningBrokerId(broker), broker.instance.host.name]));
   const stopped = new Set(changes.flatMap(({ broker, starts }) => (starts ? [] : broker)));
   const canReplace = kafkaGenerationOf(resolved.cluster.software.kafka.version).supports.followerFetching;
+  const registered = metadata.ok ? registeredBrokerIds(metadata.value) : new Set();
+  const unreachable = new Set([...hosts].flatMap(([id, host]) => (registered.has(id) && !context.live.isReachable(host) ? id : [])));
   const guard =
-    comparison && metadata.ok ? replicaGuardOf({ comparison, metadata: metadata.value, hosts, stopped, canReplace }) : undefined;
+    comparison && metadata.ok
+      ? replicaGuardOf({ comparison, metadata: metadata.value, hosts, stopped, unreachable, canReplace })
+      : undefined;
   const ofReplicas = (change: BrokerChange): readonly Risk[] => {
     if (guard !== undefined) return guard.risksOfChange(change);
     return comparison && change.starts && !change.stops ? blindStartRisks(change.action.host, comparison, [...hosts.values()]) : [];
@@ -57,20 +63,26 @@ async function compare(
   return isUp || comparison === undefined ? comparison : { ...comparison, unread: new Map() };
 }
 
-/** When all brokers stop, none takes over. */
+/** A plan that deletes the data of all brokers leaves nothing to protect. */
 function brokerChangesOf(actions: readonly Action[], { resolved, facts }: Observation): readonly BrokerChange[] {
   const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT);
   const runs = (host: string): boolean => facts.get(host)?.services[KAFKA_COMPONENT]?.state === 'running';
   const stopped = actions.filter(({ kind, component }) => kind === 'service-stop' && component === KAFKA_COMPONENT).map(({ host }) => host);
-  const leavesOne = brokers.some(({ instance: { host } }) => runs(host.name) && !stopped.includes(host.name));
-  return actions.flatMap((action) => {
+  const deletionsOn = ({ instance, layout }: PlacedInstance): readonly Action[] =>
+    actions.filter((action) => action.host === instance.host.name && removesDataOf(layout, action));
+  const deletions = brokers.flatMap((broker) =>
+    deletionsOn(broker).map((action) => ({ action, broker: runningBrokerId(broker), starts: false, stops: false, deletesData: true })),
+  );
+  if (deletions.length > 0 && brokers.every((broker) => deletionsOn(broker).length > 0 || !instanceHoldsData(broker, facts))) return [];
+  const startsAndStops = actions.flatMap((action) => {
     const restarts = restartsBroker(action);
     if (!restarts && action.component !== KAFKA_COMPONENT) return [];
     const starts = restarts || (action.kind === 'service-start' && (!runs(action.host) || stopped.includes(action.host)));
-    const stops = restarts || (action.kind === 'service-stop' && leavesOne);
+    const stops = restarts || action.kind === 'service-stop';
     const broker = starts || stops ? brokers.find(({ instance }) => instance.host.name === action.host) : undefined;
     return broker === undefined ? [] : [{ action, broker: runningBrokerId(broker), starts, stops }];
   });
+  return [...startsAndStops, ...deletions];
 }
 
 async function hostRisks({ host }: Action, { resolved, facts }: Observation, { live, probeWrite }: GuardContext): Promise<readonly Risk[]> {

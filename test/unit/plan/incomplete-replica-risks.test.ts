@@ -14,15 +14,35 @@ interface Situation {
   readonly incomplete?: readonly number[];
   readonly unread?: readonly number[];
   readonly stopped?: readonly number[];
+  readonly unreachable?: readonly number[];
+  readonly isOpen?: boolean;
 }
 
-/** As on a real cluster, a gap is found only in a readable replica that has a readable, intact peer. */
-function guardOf({ replicas = [0, 1, 2], leader = 0, incomplete = [], unread = [], stopped = [] }: Situation) {
+/** As on a real cluster, a gap is found only in a readable replica that has the files open, or a readable, intact peer. */
+function guardOf({
+  replicas = [0, 1, 2],
+  leader = 0,
+  incomplete = [],
+  unread = [],
+  stopped = [],
+  unreachable = [],
+  isOpen = false,
+}: Situation) {
   const sources = replicas.filter((id) => !incomplete.includes(id) && !unread.includes(id));
-  const found = incomplete.filter((id) => !unread.includes(id) && sources.length > 0);
+  const found = incomplete.filter((id) => !unread.includes(id) && (isOpen || sources.length > 0));
   const guard = replicaGuardOf({
     comparison: {
-      incomplete: found.map((broker) => ({ topic: 't', partition: 0, broker, host: `h${broker}`, dir: '/d/t-0', from: 0, to: 9, sources })),
+      incomplete: found.map((broker) => ({
+        topic: 't',
+        partition: 0,
+        broker,
+        host: `h${broker}`,
+        dir: '/d/t-0',
+        from: 0,
+        to: 9,
+        sources,
+        isOpen,
+      })),
       unread: new Map(unread.map((id) => [`h${id}`, 'timed out'])),
     },
     metadata: metadataOf(
@@ -31,6 +51,7 @@ function guardOf({ replicas = [0, 1, 2], leader = 0, incomplete = [], unread = [
     ),
     hosts: new Map(BROKERS.map((id) => [id, `h${id}`])),
     stopped: new Set(stopped),
+    unreachable: new Set(unreachable),
     canReplace: true,
   });
   return {
@@ -56,6 +77,18 @@ describe('an incomplete replica on broker 1', () => {
     expect(guardOf({ leader: 2, incomplete: [1], stopped: [0, 2] }).ofStop(2)).toMatchObject(REFUSED);
   });
 
+  it('keeps the last intact follower from stopping or losing its data', () => {
+    const risksOf = (replicas: readonly number[], deletesData: boolean) =>
+      guardOf({ replicas, leader: 1, incomplete: [1] }).risksOfChange({
+        action,
+        broker: 0,
+        starts: false,
+        stops: !deletesData,
+        deletesData,
+      });
+    expect([risksOf([1, 0], false), risksOf([1, 0], true), risksOf([1, 0, 2], true)]).toMatchObject([REFUSED, REFUSED, []]);
+  });
+
   it('may be removed, but not kept', () => {
     const { ofMove } = guardOf({ incomplete: [1] });
     expect([ofMove([1, 0, 2]), ofMove([0, 2, 3])]).toMatchObject([REFUSED, []]);
@@ -75,11 +108,35 @@ describe('a broker 1 whose replicas could not be listed', () => {
     expect([0, 1, 2].map(stopLeader)).toMatchObject([REFUSED, [], []]);
   });
 
+  it('does not hold back the stop of all brokers', () => {
+    expect(guardOf({ unread: [1], stopped: BROKERS }).ofStop(0)).toEqual([]);
+  });
+
+  it('may be drained, but not kept instead of another, if SSH cannot reach it', () => {
+    const { ofMove } = guardOf({ leader: 1, unreachable: [1] });
+    expect([ofMove([0, 2, 3]), ofMove([1, 2, 3])]).toMatchObject([[], [{ name: 'data-loss' }]]);
+  });
+
   it('may be drained while two other replicas can be compared', () => {
     const { ofMove } = guardOf({ unread: [1] });
     const ofTwo = guardOf({ replicas: [0, 1], unread: [1] }).ofMove([0, 2]);
     expect([ofMove([0, 2, 3]), ofMove([1, 2, 3]), ofTwo]).toMatchObject([[], REFUSED, REFUSED]);
   });
+});
+
+it('accepts no stop of the last brokers that serve deleted records, in 5,000 random situations', () => {
+  const random = new Random(2);
+  const some = (ids: readonly number[]): readonly number[] => ids.filter(() => random.chance(0.5));
+  const accepted = Array.from({ length: 5000 }, () => {
+    const replicas = [0, ...some(BROKERS.slice(1))];
+    return { replicas, incomplete: some(replicas), stopped: some(BROKERS), isOpen: true };
+  }).filter((situation) => situation.incomplete.length > 0 && situation.stopped.flatMap(guardOf(situation).ofStop).length === 0);
+  const harmful = accepted.filter(({ replicas, incomplete, stopped }) => {
+    const intact = replicas.filter((id) => !incomplete.includes(id));
+    return intact.length > 0 ? intact.every((id) => stopped.includes(id)) : replicas.some((id) => stopped.includes(id));
+  });
+  expect(harmful).toEqual([]);
+  expect(accepted.length).toBeGreaterThan(1000);
 });
 
 it('accepts no reassignment that keeps or copies an incomplete replica, in 5,000 random situations', () => {

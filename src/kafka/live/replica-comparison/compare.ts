@@ -5,13 +5,13 @@ import type { HostName } from '../../../model/cluster.js';
 import { replicaName } from '../../../model/corruption.js';
 import { describeIncomplete, type IncompleteReplica, type ReplicaComparison } from '../../../model/incomplete-replicas.js';
 import type { KafkaAdmin } from '../../../model/kafka-admin.js';
-import type { LiveCluster } from '../../../model/live.js';
 import type { ClusterMetadata, PartitionState } from '../../../model/observed.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import { KAFKA_COMPONENT, placedInstancesOf, runningBrokerId } from '../../../model/queries/instances.js';
-import { activePartitions } from '../../../model/queries/topics.js';
-import type { ResolvedCluster } from '../../../model/resolved.js';
-import { readBrokerListing, type BrokerListing } from './listing.js';
+import { activePartitions, registeredBrokerIds } from '../../../model/queries/topics.js';
+import { groupBy } from '../../../util/collections.js';
+import { findGaps, type GapSources } from './gaps.js';
+import { listSegments, readBrokerListing, type BrokerListing, type Hosts } from './listing.js';
 
 type Partition = PartitionId & PartitionState;
 
@@ -25,11 +25,6 @@ export const partitionsOf = (replicas: readonly PartitionId[]): readonly Partiti
 
 /** Returns the replicas whose missing records are still within the retention. Throws if the retention cannot be read. */
 export type RetentionJudge = (replicas: readonly LateStart[], metadata: ClusterMetadata) => Promise<readonly LateStart[]>;
-
-interface Hosts {
-  readonly resolved: ResolvedCluster;
-  readonly live: LiveCluster;
-}
 
 interface Listings {
   readonly listings: readonly BrokerListing[];
@@ -48,18 +43,34 @@ async function readListings({ resolved, live }: Hosts): Promise<Listings> {
   return { listings: (await Promise.all(reads)).flat(), failures };
 }
 
-/** @param unexpiredAmong null on Kafka 0.8, which expires by file times. There, only the files that a broker has open tell of a deletion. */
-export async function compareReplicas(
-  hosts: Hosts,
-  admin: Pick<KafkaAdmin, 'listOffsets'>,
-  metadata: ClusterMetadata,
-  unexpiredAmong: RetentionJudge | null,
-): Promise<ReplicaComparison> {
-  const read = await readListings(hosts);
-  const { incomplete, unread } = await incompleteAmong(read.listings, admin, metadata, unexpiredAmong);
+interface ComparisonSources extends Pick<KafkaAdmin, 'listOffsets'>, Pick<GapSources, 'defaultPolicy'> {
+  /** Null on Kafka 0.8, which expires by file times. There, a replica that begins later than its peers proves nothing. */
+  readonly unexpiredAmong: RetentionJudge | null;
+}
+
+export async function compareReplicas(hosts: Hosts, metadata: ClusterMetadata, sources: ComparisonSources): Promise<ReplicaComparison> {
+  const { defaultPolicy, unexpiredAmong } = sources;
+  const [read, gaps] = await Promise.all([
+    readListings(hosts),
+    findGaps({ list: () => listSegments(hosts, metadata), defaultPolicy }, metadata),
+  ]);
+  const { incomplete, unread } = await incompleteAmong(read.listings, sources, metadata, unexpiredAmong);
   const failed = read.failures.map(({ host, reason }) => [host, reason] as const);
   const unjudged = unexpiredAmong === null ? [] : [...withoutReadablePeer(read, metadata), ...cutWithoutLeader(read.listings, metadata)];
-  return { incomplete, unread: new Map([...unjudged, ...unread, ...failed]) };
+  return {
+    incomplete: withIntactSources([...incomplete, ...gaps.incomplete], metadata),
+    unread: new Map([...gaps.unread, ...unjudged, ...unread, ...failed]),
+  };
+}
+
+/** Keeps one finding for each replica. The remedy deletes that replica, so a peer that is down or lacks other records is no source. */
+export function withIntactSources(found: readonly IncompleteReplica[], metadata: ClusterMetadata): readonly IncompleteReplica[] {
+  const running = registeredBrokerIds(metadata);
+  const byReplica = groupBy(found, (replica) => `${replica.broker} ${replicaName(replica)}`);
+  return [...byReplica.values()].map(([replica]) => ({
+    ...replica,
+    sources: replica.sources.filter((peer) => running.has(peer) && !byReplica.has(`${peer} ${replicaName(replica)}`)),
+  }));
 }
 
 /** The hosts with a replica that does not begin at offset 0, and whose in-sync peers are all unreadable. */
@@ -158,10 +169,16 @@ function sourcesOf(partition: Partition, replicas: ReturnType<typeof replicasOf>
 
 function deletedWhileOpen(partition: Partition, listings: readonly BrokerListing[]): readonly IncompleteReplica[] {
   const replicas = replicasOf(partition, listings);
-  return replicas.flatMap(({ broker, host, dir, deleted }) => {
-    if (deleted === null) return [];
-    const sources = sourcesOf(partition, replicas, deleted + 1).map((source) => source.broker);
-    return [{ topic: partition.topic, partition: partition.partition, broker, host, dir, from: deleted, to: null, sources }];
+  // Once the broker has closed a deleted segment, there is something to save only while a peer has those offsets.
+  const isOnPeer = (offset: number): boolean =>
+    replicas.some(({ first, deleted, lost = [] }) => (first ?? Infinity) <= offset && deleted !== offset && !lost.includes(offset));
+  return replicas.flatMap(({ broker, host, dir, deleted, lost = [] }) => {
+    const from = deleted ?? lost.find(isOnPeer);
+    if (from === undefined) return [];
+    const sources = sourcesOf(partition, replicas, from + 1).flatMap((source) => (source.broker === broker ? [] : source.broker));
+    return [
+      { topic: partition.topic, partition: partition.partition, broker, host, dir, from, to: null, sources, isOpen: deleted !== null },
+    ];
   });
 }
 

@@ -1,4 +1,4 @@
-// Finds segments that are missing from the middle of a replica.
+// Finds segments that are missing from the middle of a replica, or truncated.
 // Without compaction, all replicas store the same bytes for the same offsets. A gap stays unseen if their segments begin far apart.
 import { errorReasonOf } from '../../../errors/app-error.js';
 import { replicaName } from '../../../model/corruption.js';
@@ -6,6 +6,9 @@ import type { IncompleteReplica, ReplicaComparison } from '../../../model/incomp
 import type { ClusterMetadata } from '../../../model/observed.js';
 import { activePartitions, indexByName, isCompacted, registeredBrokerIds } from '../../../model/queries/topics.js';
 import type { ReplicaFiles, Segment } from '../../../model/segments.js';
+
+/** Replicas of Kafka 0.8 can diverge by a few records after a failure, so a slightly smaller segment does not count as truncated. */
+const MIN_SIZE_RATIO = 0.9;
 
 /** Each closed segment, with the offset at which the next one begins. */
 const rangesOf = (segments: readonly Segment[]) =>
@@ -19,7 +22,7 @@ function firstGap(own: ReplicaFiles, peer: ReplicaFiles): { readonly from: numbe
     let sum = 0;
     for (let range = theirs[next]; range !== undefined && range.to <= to; range = theirs[(next += 1)]) {
       if (range.from >= from) sum += range.bytes;
-      if (sum > bytes && range.from > from) return { from: range.from, to };
+      if (bytes < (range.from > from ? sum : sum * MIN_SIZE_RATIO)) return { from: range.from, to };
     }
   }
   return undefined;

@@ -1,11 +1,22 @@
-// Reads which segments a broker's replicas begin with, and which have been deleted under the running broker.
+// Lists the segments of the brokers' replicas, and those that have been deleted under a running broker.
+import { errorReasonOf } from '../../../errors/app-error.js';
 import { loadRemoteScript, requireScriptSuccess } from '../../../hosts/session/scripts.js';
 import type { HostName } from '../../../model/cluster.js';
 import type { LiveCluster } from '../../../model/live.js';
-import { runningBrokerId } from '../../../model/queries/instances.js';
-import type { PlacedInstance } from '../../../model/resolved.js';
+import type { ClusterMetadata } from '../../../model/observed.js';
+import { KAFKA_COMPONENT, placedInstancesOf, runningBrokerId } from '../../../model/queries/instances.js';
+import { activePartitions } from '../../../model/queries/topics.js';
+import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
+import { combineAbortSignals } from '../../../util/signals.js';
+import { readBrokerFiles } from '../segments.js';
+import type { SegmentListings } from './gaps.js';
 
 export const LISTING_MS = 20_000;
+
+export interface Hosts {
+  readonly resolved: ResolvedCluster;
+  readonly live: LiveCluster;
+}
 
 export interface ReplicaListing {
   readonly dir: string;
@@ -17,6 +28,8 @@ export interface ReplicaListing {
   readonly logStart: number | null;
   /** The base offset of the oldest segment that only the running broker still has open. */
   readonly deleted: number | null;
+  /** The base offsets of the segments that only the broker had open when it was stopped, oldest first. */
+  readonly lost?: readonly number[];
   /** The recovery point of a replica whose whole directory is gone from a stopped broker. */
   readonly removedTo?: number;
 }
@@ -43,14 +56,31 @@ export function parseListing(text: string): BrokerListing['replicas'] {
   const trimmed = new Set(text.match(/(?<=^trimmed ).*/gm));
   const logStarts = new Map([...text.matchAll(/^start (\S+) (\d+)$/gm)].map(([, name, offset]) => [name, Number(offset)]));
   const replicas = new Map<string, ReplicaListing>();
-  for (const [, kind, dir = '', name = '', base = ''] of text.matchAll(/^(first|deleted) (.*\/([\w.-]+-\d+))\/(\d{20})\.log$/gm)) {
+  for (const [, kind, dir = '', name = '', base = ''] of text.matchAll(/^(first|deleted|lost) (.*\/([\w.-]+-\d+))\/(\d{20})\.log$/gm)) {
     const known = replicas.get(name) ?? { dir, first: null, isTrimmed: false, logStart: logStarts.get(name) ?? null, deleted: null };
     const offset = Number(base);
     if (kind === 'first') replicas.set(name, { ...known, dir, first: offset, isTrimmed: trimmed.has(`${name} ${base}`) });
+    else if (kind === 'lost') replicas.set(name, { ...known, lost: [...(known.lost ?? []), offset] });
     else replicas.set(name, { ...known, deleted: Math.min(known.deleted ?? offset, offset) });
   }
   for (const [, dir = '', name = '', offset] of text.matchAll(/^removed (.*\/([\w.-]+-\d+)) (\d+)$/gm))
     if (!replicas.has(name))
       replicas.set(name, { dir, first: null, isTrimmed: false, logStart: null, deleted: null, removedTo: Number(offset) });
   return replicas;
+}
+
+export async function listSegments({ resolved, live }: Hosts, metadata: ClusterMetadata): Promise<SegmentListings> {
+  const holders = new Set(activePartitions(metadata).flatMap(({ replicas }) => replicas));
+  const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT).filter(
+    (broker) => holders.has(runningBrokerId(broker)) && live.isReachable(broker.instance.host.name),
+  );
+  const unread = new Map<string, string>();
+  const signal = combineAbortSignals(live.signal, AbortSignal.timeout(LISTING_MS));
+  const reads = brokers.map(async (broker) => {
+    const files = await readBrokerFiles(broker, { session: (host) => live.session(host), signal }, 'sizes').catch((error: unknown) => {
+      unread.set(broker.instance.host.name, errorReasonOf(error));
+    });
+    return [runningBrokerId(broker), files?.replicas ?? []] as const;
+  });
+  return { files: new Map(await Promise.all(reads)), unread };
 }

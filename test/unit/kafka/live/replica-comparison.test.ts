@@ -10,6 +10,7 @@ import {
   cutReplicas,
   incompleteAmong,
   unexplainedLateStarts,
+  withIntactSources,
   withoutReadablePeer,
 } from '../../../../src/kafka/live/replica-comparison/compare.js';
 import { findGaps, type GapSources } from '../../../../src/kafka/live/replica-comparison/gaps.js';
@@ -89,6 +90,27 @@ it('says that it could not compare if a log start offset is unavailable', async 
   expect([...unread]).toEqual([['h1', 'timed out']]);
 });
 
+describe('a segment that was marked as lost at a stop', () => {
+  const lost = (base: number): string => `lost /data/t-0/${segmentName(base)}\n`;
+  const found = async (...listings: readonly BrokerListing[]) =>
+    (await incompleteAmong(listings, { listOffsets: () => Promise.resolve(new Map()) }, metadataWith({}), null)).incomplete;
+
+  it('is reported only while a peer has it', async () => {
+    const own = listingOf(0, 0, lost(100));
+    expect(await found(own, listingOf(1, 0))).toMatchObject([{ broker: 0, from: 100, sources: [1], isOpen: false }]);
+    expect([await found(own), await found(own, listingOf(1, 200)), await found(own, listingOf(1, 0, lost(100)))]).toEqual([[], [], []]);
+  });
+
+  it('has no source that is down or lacks other records', async () => {
+    const replicas = await found(listingOf(0, 0, lost(100)), listingOf(1, 0, lost(200)), listingOf(2, 0));
+    const sourcesWith = (running: number) =>
+      withIntactSources(replicas, { ...metadataWith({}), brokers: metadataWith({}).brokers.slice(0, running) }).flatMap(
+        (one) => one.sources,
+      );
+    expect([sourcesWith(3), sourcesWith(2)]).toEqual([[2, 2], []]);
+  });
+});
+
 describe('first-segments.sh', () => {
   const base = mkdtempSync(join(tmpdir(), 'fams-ops-segments-'));
   afterAll(() => rmSync(base, { recursive: true }));
@@ -102,9 +124,10 @@ describe('first-segments.sh', () => {
     renameSync(join(dir, segmentName(0)), join(dir, `${segmentName(0)}.deleted`));
     rmSync(join(dir, `${segmentName(0)}.deleted`));
     rmSync(join(dir, segmentName(20)));
+    for (const offset of [15, 30]) writeFileSync(join(dir, segmentName(offset).replace('.log', '.lost')), '');
     const output = execFileSync('sh', ['-c', loadRemoteScript('first-segments'), 'sh', base, join(dir, '..')], { encoding: 'utf8' });
     for (const file of files) closeSync(file);
-    expect([...parseListing(output)]).toEqual([['t-0', { dir, first: 10, deleted: 20, isTrimmed: false, logStart: 10 }]]);
+    expect([...parseListing(output)]).toEqual([['t-0', { dir, first: 10, deleted: 20, lost: [15], isTrimmed: false, logStart: 10 }]]);
   });
 
   it('names a replica directory that was removed from a stopped broker', () => {
@@ -175,6 +198,16 @@ describe.each(['stopped', 'running'])('a gap in the replica of a %s broker', (st
     expect((await gapsOf(() => listed(own, own, missing))).incomplete).toMatchObject([
       { broker: 2, dir: '/d/t-0', from: own[missing], to: own[missing + 1], sources: [0] },
     ]);
+  });
+
+  it.each([
+    [0, [{ broker: 2, from: 100, to: 200 }]],
+    [50, [{ broker: 2, from: 100, to: 200 }]],
+    [99, []],
+  ])('is judged by the size of a segment that has %i of 100 bytes', async (bytes, expected) => {
+    const own = filesOf(BASES).map((replica) => ({ ...replica, segments: replica.segments.with(1, { base: '100', bytes, newestMs: 0 }) }));
+    const { files, unread } = await listed(BASES, BASES);
+    expect((await gapsOf(() => Promise.resolve({ files: files.set(2, own), unread }))).incomplete).toMatchObject(expected);
   });
 
   it('is not invented from listings that overlap with the retention', async () => {
