@@ -247,11 +247,13 @@ record_exit() {
   # SIGKILL (from the OOM killer or an operator) does not count as a failed start, because the next start may succeed.
   if [ "$lived" -lt "$long_life" ] && [ "$status" != "$killed" ]; then short=$((short + 1)); else reset_failures; fi
   [ "$lived" -lt "$long_life" ] || delay=1
-  say "ended $(how) after $lived s; next start in $delay s"
+  # The backoff begins with the second crash of a service that has started.
+  if [ "$delay" = 1 ] && [ "$lived" -ge "$short_life" ]; then backoff=0; else backoff=$delay; fi
+  say "ended $(how) after $lived s; next start in $backoff s"
   [ -n "$failing" ] || note "ended $(how) after $lived s"
   # A JVM that cannot start may write a crash report at every attempt. Those of the first attempts are enough.
   [ -z "$failing" ] || rm -f "$base/log/hs_err_pid$child.log"
-  put retry "$(($(date +%s) + delay)) $ended"
+  put retry "$(($(date +%s) + backoff)) $ended"
   within=$((longest_early < short_life ? short_life : long_life))
   [ "$short" -lt "$max_short" ] || report_failing "it keeps exiting within $within s of its start, most recently $(how)${cause:+: $cause}"
 }
@@ -322,7 +324,7 @@ main() {
       *) [ "$status" != "$fatal" ] || give_up "manual intervention required: $(tail -n 1 "$out" | cut -c 1-1000)" ;;
     esac
     record_exit
-    pause "$delay"
+    pause "$backoff"
     [ -z "$stopping" ] || leave 0
     if [ -z "$again" ]; then
       delay=$((delay * 2))

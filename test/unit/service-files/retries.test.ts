@@ -141,6 +141,15 @@ describe.each(SHELLS)('%s', (shell) => {
     expect(it.text('exit')).toMatch(cause);
   });
 
+  test('restarts a service that had started at once, and backs off if it crashes again', { timeout: LONG }, async () => {
+    const it = service('kill -9 $$');
+    const supervisor = join(it.base, 'bin', 'supervise.sh');
+    writeFileSync(supervisor, readFileSync(supervisor, 'utf8').replace('short_life=10', 'short_life=0'));
+    await it.call('boot');
+    await until(it, 'two crashes', () => retries(it) >= 2);
+    expect(it.out.match(/(?<=next start in )\d+/g)?.slice(0, 2)).toEqual(['0', '2']);
+  });
+
   test('stops retrying if the service asks for an operator', { timeout: LONG }, async () => {
     const it = service('echo "the snapshot is corrupt"; exit 4');
     await it.call('start');
