@@ -32,12 +32,15 @@ const fingerprintWithoutComments = (files: readonly WatchedFile[]): string =>
 
 export const fingerprintRecordPath = ({ base, component }: ServiceDefinition): string => `${base}/run/${component}.equivalent`;
 
+/** Removes what can wait for the service's next start: class data sharing, and the logging of Kafka's shutdown. */
+const withoutDeferredLines = (text: string): string => withoutCds(text).replace(/^shutdownHook=disable$\n?/m, '');
+
 /** Whether the planned file can replace the deployed one without a restart of the service. */
 export function isEquivalentChange({ path, text }: WatchedFile, service: Service, host: HostFacts): boolean {
   const deployed = textOf(path, host);
   if (deployed === null || deployed === text) return false;
-  const planned = withoutCds(withoutComments(path, text));
-  const current = withoutCds(withoutComments(path, deployed));
+  const planned = withoutDeferredLines(withoutComments(path, text));
+  const current = withoutDeferredLines(withoutComments(path, deployed));
   if (current === planned) return true;
   return /\.(?:run|before)$/.test(path) && withoutJavaHome(current) === withoutJavaHome(planned) && keepsItsJava(service, host);
 }

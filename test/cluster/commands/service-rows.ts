@@ -94,6 +94,7 @@ export const SERVICE_ROWS: readonly Row[] = [
       expect(changed.map((service) => service.split(' ').slice(0, 3).join(' '))).toEqual(
         [generation.software.voter, 'kafka'].map((component) => `${bed.address(3)} ${component} running`),
       );
+      expect(await cluster.shell(3, `grep -F 'shut down completed' ${BASE}/log/kafka.log`)).toMatch(/(Kafka|Broker)Server/);
     },
   },
   {

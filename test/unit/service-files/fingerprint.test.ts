@@ -60,7 +60,9 @@ describe('withoutComments', () => {
         .replace('JAVA_HOME=${javaHome} || exit 1\nexport JAVA_HOME\n', '')
         .replace('"$JAVA_HOME/bin/java"', '${java}')
         // Neither does class data sharing; see cds.test.ts.
-        .replace('${cds}', '');
+        .replace('${cds}', '')
+        // Nor the logging of a shutdown; see the row of 0.9.0 in cluster/upgrade.test.ts.
+        .replace('shutdownHook=disable\n', '');
       expect(withoutComments(name, template), path).toBe(withoutComments(name, git('show', `${RELEASE}:templates/${path}`)));
     }
   });
