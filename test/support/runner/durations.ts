@@ -14,6 +14,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'unit/apply/executors-killed': 200,
   'unit/inventory/any-text': 40,
   'unit/service-files/cds-archive': 60,
+  'unit/service-files/retries': 55,
   'unit/service-files/supervise': 150,
   'world/mutations': 600,
   'world/slips': 20,
