@@ -96,8 +96,11 @@ export function replicaGuardOf(cluster: ComparedCluster): ReplicaGuard {
     const successors = new Map(led.map(([name, state]) => [name, successorsOf(state, stopped)]));
     const isCopied = (replica: IncompleteReplica): boolean =>
       action.kind === 'replica-set-aside' && replicaName(action.replica) === replicaName(replica);
-    const canLead = (replica: IncompleteReplica): boolean =>
-      replica.broker === broker ? starts : successors.get(replicaName(replica))?.includes(replica.broker) === true;
+    // A running broker still serves its deleted segments. It may take over from one that needs a repair too, or neither could go first.
+    const needsRepair = comparison.incomplete.some((replica) => replica.broker === broker);
+    const takesOver = (replica: IncompleteReplica): boolean =>
+      successors.get(replicaName(replica))?.includes(replica.broker) === true && !(needsRepair && replica.isOpen === true);
+    const canLead = (replica: IncompleteReplica): boolean => (replica.broker === broker ? starts : takesOver(replica));
     const atRisk = comparison.incomplete.filter((replica) => !isCopied(replica) && canLead(replica));
     return [...risksOf(atRisk, cluster, discardedBy), ...unreadRisks([...successors.values()].flat())];
   }

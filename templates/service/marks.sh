@@ -162,6 +162,7 @@ done
 while lives "$service.pid"; do
   # shellcheck disable=SC3013 # dash, bash and busybox all know -nt
   [ ! "$0" -nt "$run.pid" ] || exec sh "$0" "$@"
+  mark_lost_segments "$service"
   if settled && make_mark; then rest "$tick"; else rest "$soon"; fi
 done 2>/dev/null
 rm -f "$run.pid"

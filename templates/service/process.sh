@@ -82,3 +82,14 @@ fingerprint() {
     printf '%s  %s\n' "${sum:-absent}" "$path"
   done <"$base/bin/$component.watched" | sha256sum
 }
+
+# mark_lost_segments RUN: a broker's open files may be the only evidence that somebody has deleted a segment; see first-segments.sh.
+# An empty segment of the same age keeps the log start offset after a restart, so that the followers keep their copies.
+mark_lost_segments() {
+  [ "${1##*/}" = kafka ] && lives "$1.child" || return 0
+  # shellcheck disable=SC2012
+  ls -l "/proc/$pid/fd" | sed -n -e '/\/__cluster_metadata-0\//d' -e 's|^.* \([0-9]*\) -> \(/.*/[0-9]\{20\}\)\.log (deleted)$|\1 \2|p' |
+    while read -r fd segment; do
+      [ -e "$segment.lost" ] || [ -e "$segment.log" ] || { true >"$segment.lost" && touch -r "/proc/$pid/fd/$fd" "$segment.log"; }
+    done
+} 2>/dev/null

@@ -226,16 +226,9 @@ terminate() {
   fi
 }
 
-# mark_lost_segments: a broker's open files may be the only evidence that somebody has deleted a segment. See first-segments.sh.
-mark_lost_segments() {
-  [ "$component" = kafka ] && lives "$run.child" || return 0
-  # shellcheck disable=SC2012
-  ls -l "/proc/$pid/fd" | sed -n 's|^.* -> \(/.*/[0-9]\{20\}\)\.log (deleted)$|\1.lost|p' | while read -r marker; do true >"$marker"; done
-} 2>/dev/null
-
 # await_end SECONDS SIGNAL: signals until the supervisor and the service have exited; returns false if either remains after SECONDS.
 await_end() {
-  mark_lost_segments
+  mark_lost_segments "$run"
   clock
   began=$up
   next=$up

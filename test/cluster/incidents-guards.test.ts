@@ -28,6 +28,12 @@ describeGenerations(
     const deleteFirstSegment = (host: number, topic: string): Promise<string> => shell(host, `rm kafka-logs/${topic}-0/${FIRST_SEGMENT}.*`);
     const brokerOn = (host: number) => ['kafka', '--limit', bed.address(host)] as const;
 
+    /** The preferred leader first. */
+    async function hostsOf(name: string): Promise<readonly number[]> {
+      const replicas = (await kcat.metadata()).topics.find(({ topic }) => topic === name)?.partitions[0]?.replicas ?? [];
+      return replicas.map(({ id }) => id + 1);
+    }
+
     async function expectAllRecords(topic: string, host: number): Promise<void> {
       await expect.poll(() => shell(host, `ls kafka-logs/${topic}-0`), PATIENCE).toContain(`${FIRST_SEGMENT}.log`);
       expect(await kcat.consume(topic)).toHaveLength(VALUES.length);
@@ -52,8 +58,7 @@ describeGenerations(
     });
 
     it('keeps the last intact replica running, and remembers a deleted segment after a stop', async () => {
-      const replicas = (await kcat.metadata()).topics.find(({ topic }) => topic === 'orders')?.partitions[0]?.replicas ?? [];
-      const [leader = NaN, ...followers] = replicas.map(({ id }) => id + 1);
+      const [leader = NaN, ...followers] = await hostsOf('orders');
       for (const host of followers) await deleteFirstSegment(host, 'orders');
       const destroy = ['destroy', '--confirm', 'fams', '--data', '--limit', bed.address(leader)];
       for (const argv of [['stop', '--yes'], destroy])
@@ -68,17 +73,47 @@ describeGenerations(
       for (const host of followers) await expectAllRecords('orders', host);
     });
 
-    it.runIf(generation === KAFKA_4)('copies one replica with replace, and holds back a stopped broker that lacks segments', async () => {
+    it('keeps the copies of a deleted segment after a crash of its broker, also once that leads again', async () => {
+      const [leader = NaN, follower = NaN] = await hostsOf('orders');
+      await deleteFirstSegment(leader, 'orders');
+      await expect.poll(() => shell(leader, 'ls kafka-logs/orders-0'), PATIENCE).toContain(`${FIRST_SEGMENT}.lost`);
+      await faults.signal(leader, 'kafka', 'KILL');
+      await fams.run('restart', ...brokerOn(leader), '--allow', 'data-loss');
+      expect((await kcat.consume('orders')).length).toBeLessThan(VALUES.length);
+      const [finding] = await problems('kafka.corruption');
+      expect([finding?.status, finding?.message]).toEqual(['crit', expect.stringContaining('has lost the files')]);
+      for (const { argv, host } of finding?.commands ?? [])
+        await (host === null ? fams.succeed(...argv.slice(1)) : faults.run(leader, argv));
+      for (const host of [leader, follower]) await expectAllRecords('orders', host);
+    });
+
+    it('repairs two brokers that would take over from each other', async () => {
+      const hosts = (await hostsOf('orders')).slice(0, 2);
+      for (const host of hosts) for (const { name } of topics) await deleteFirstSegment(host, name);
+      for (const host of hosts) {
+        await fams.succeed('stop', ...brokerOn(host));
+        await shell(host, 'rm -r kafka-logs/orders-0 kafka-logs/clicks-0');
+        await fams.succeed('start');
+      }
+      for (const host of hosts) for (const { name } of topics) await expectAllRecords(name, host);
+    });
+
+    it.runIf(generation === KAFKA_4)('copies one replica with replace', async () => {
       await deleteFirstSegment(1, 'orders');
       await fams.succeed('replace', bed.address(1), '--replica', 'orders-0');
       await expectAllRecords('orders', 1);
+    });
+
+    it('holds back a stopped broker that lacks its oldest segment', async () => {
       await fams.succeed('stop', ...brokerOn(3));
       await deleteFirstSegment(3, 'clicks');
       expect((await fams.fail(5, 'RISK_REFUSED', 'start')).todo.join()).toContain('kafka-logs/clicks-0');
-      for (const host of [1, 2]) await faults.signal(host, 'kafka', 'STOP');
-      const whileSilent = await fams.run('start', ...brokerOn(3));
-      for (const host of [1, 2]) await faults.signal(host, 'kafka', 'CONT');
-      expect([whileSilent.code, whileSilent.error.what]).toEqual([5, expect.stringContaining('has lost the files')]);
+      if (generation === KAFKA_4) {
+        for (const host of [1, 2]) await faults.signal(host, 'kafka', 'STOP');
+        const whileSilent = await fams.run('start', ...brokerOn(3));
+        for (const host of [1, 2]) await faults.signal(host, 'kafka', 'CONT');
+        expect([whileSilent.code, whileSilent.error.what]).toEqual([5, expect.stringContaining('has lost the files')]);
+      }
       await shell(3, 'rm -r kafka-logs/clicks-0');
       await fams.succeed('start');
       await expectAllRecords('clicks', 3);

@@ -77,6 +77,11 @@ describe('an incomplete replica on broker 1', () => {
     expect(guardOf({ leader: 2, incomplete: [1], stopped: [0, 2] }).ofStop(2)).toMatchObject(REFUSED);
   });
 
+  it('may take over from a broker that needs a repair too, while it still serves the deleted segments', () => {
+    const stopLeader = (incomplete: readonly number[], isOpen: boolean) => guardOf({ incomplete, isOpen }).ofStop(0);
+    expect([stopLeader([0, 1], true), stopLeader([0, 1], false), stopLeader([1], true)]).toMatchObject([[], REFUSED, REFUSED]);
+  });
+
   it('keeps the last intact follower from stopping or losing its data', () => {
     const risksOf = (replicas: readonly number[], deletesData: boolean) =>
       guardOf({ replicas, leader: 1, incomplete: [1] }).risksOfChange({

@@ -10,13 +10,17 @@ import { partitionName, type PartitionId } from '../../../model/plan/replicas.js
 import { KAFKA_COMPONENT, placedInstancesOf, runningBrokerId } from '../../../model/queries/instances.js';
 import { activePartitions, registeredBrokerIds } from '../../../model/queries/topics.js';
 import { groupBy } from '../../../util/collections.js';
-import { findGaps, type GapSources } from './gaps.js';
+import { findGaps, type GapSources, type SegmentListings } from './gaps.js';
 import { listSegments, readBrokerListing, type BrokerListing, type Hosts } from './listing.js';
 
 type Partition = PartitionId & PartitionState;
 
 /** A replica whose files begin after those of an in-sync peer. Replicas roll and expire their segments independently, so that is common. */
-export type LateStart = IncompleteReplica & { readonly to: number };
+export interface LateStart extends IncompleteReplica {
+  readonly to: number;
+  /** The brokers whose replica begins no earlier, although they have no deleted segment open. */
+  readonly asLate?: readonly number[];
+}
 
 /** Kafka rejects a request that names a partition twice. */
 export const partitionsOf = (replicas: readonly PartitionId[]): readonly PartitionId[] => [
@@ -24,7 +28,13 @@ export const partitionsOf = (replicas: readonly PartitionId[]): readonly Partiti
 ];
 
 /** Returns the replicas whose missing records are still within the retention. Throws if the retention cannot be read. */
-export type RetentionJudge = (replicas: readonly LateStart[], metadata: ClusterMetadata) => Promise<readonly LateStart[]>;
+export type RetentionJudge = (
+  replicas: readonly LateStart[],
+  metadata: ClusterMetadata,
+  segments: SegmentListings,
+) => Promise<readonly LateStart[]>;
+
+const keyOf = (replica: PartitionId & { readonly broker: number }): string => `${replica.broker} ${replicaName(replica)}`;
 
 interface Listings {
   readonly listings: readonly BrokerListing[];
@@ -43,20 +53,28 @@ async function readListings({ resolved, live }: Hosts): Promise<Listings> {
   return { listings: (await Promise.all(reads)).flat(), failures };
 }
 
-interface ComparisonSources extends Pick<KafkaAdmin, 'listOffsets'>, Pick<GapSources, 'defaultPolicy'> {
-  /** Null on Kafka 0.8, which expires by file times. There, a replica that begins later than its peers proves nothing. */
-  readonly unexpiredAmong: RetentionJudge | null;
+interface LateStartSources {
+  /** Null on Kafka 0.8, where the leader's log start offset says nothing about the other replicas. */
+  readonly listOffsets: KafkaAdmin['listOffsets'] | null;
+  readonly unexpiredAmong: RetentionJudge;
 }
 
-export async function compareReplicas(hosts: Hosts, metadata: ClusterMetadata, sources: ComparisonSources): Promise<ReplicaComparison> {
-  const { defaultPolicy, unexpiredAmong } = sources;
-  const [read, gaps] = await Promise.all([
-    readListings(hosts),
-    findGaps({ list: () => listSegments(hosts, metadata), defaultPolicy }, metadata),
+export async function compareReplicas(
+  hosts: Hosts,
+  metadata: ClusterMetadata,
+  sources: LateStartSources & Pick<GapSources, 'defaultPolicy'>,
+): Promise<ReplicaComparison> {
+  const list = (): Promise<SegmentListings> => listSegments(hosts, metadata);
+  const [read, segments] = await Promise.all([readListings(hosts), list()]);
+  const [gaps, { incomplete, unread }] = await Promise.all([
+    findGaps(segments, { list, defaultPolicy: sources.defaultPolicy }, metadata),
+    incompleteAmong(read.listings, segments, sources, metadata),
   ]);
-  const { incomplete, unread } = await incompleteAmong(read.listings, sources, metadata, unexpiredAmong);
   const failed = read.failures.map(({ host, reason }) => [host, reason] as const);
-  const unjudged = unexpiredAmong === null ? [] : [...withoutReadablePeer(read, metadata), ...cutWithoutLeader(read.listings, metadata)];
+  const unjudged = [
+    ...withoutReadablePeer(read, metadata),
+    ...(sources.listOffsets === null ? [] : cutWithoutLeader(read.listings, metadata)),
+  ];
   return {
     incomplete: withIntactSources([...incomplete, ...gaps.incomplete], metadata),
     unread: new Map([...gaps.unread, ...unjudged, ...unread, ...failed]),
@@ -66,10 +84,10 @@ export async function compareReplicas(hosts: Hosts, metadata: ClusterMetadata, s
 /** Keeps one finding for each replica. The remedy deletes that replica, so a peer that is down or lacks other records is no source. */
 export function withIntactSources(found: readonly IncompleteReplica[], metadata: ClusterMetadata): readonly IncompleteReplica[] {
   const running = registeredBrokerIds(metadata);
-  const byReplica = groupBy(found, (replica) => `${replica.broker} ${replicaName(replica)}`);
+  const byReplica = groupBy(found, keyOf);
   return [...byReplica.values()].map(([replica]) => ({
     ...replica,
-    sources: replica.sources.filter((peer) => running.has(peer) && !byReplica.has(`${peer} ${replicaName(replica)}`)),
+    sources: replica.sources.filter((peer) => running.has(peer) && !byReplica.has(keyOf({ ...replica, broker: peer }))),
   }));
 }
 
@@ -130,30 +148,43 @@ export async function compareReplicaFiles(hosts: Hosts): Promise<ReplicaComparis
 
 export async function incompleteAmong(
   listings: readonly BrokerListing[],
-  { listOffsets }: Pick<KafkaAdmin, 'listOffsets'>,
+  segments: SegmentListings,
+  { listOffsets, unexpiredAmong }: LateStartSources,
   metadata: ClusterMetadata,
-  unexpiredAmong: RetentionJudge | null,
 ): Promise<ReplicaComparison> {
-  const unread = new Map<HostName, string>();
   const partitions = activePartitions(metadata);
   const deleted = partitions.flatMap((partition) => deletedWhileOpen(partition, listings));
-  const late = unexpiredAmong === null ? [] : partitions.flatMap((partition) => lateStarts(partition, listings));
-  if (unexpiredAmong === null || late.length === 0) return { incomplete: deleted, unread };
+  const late = partitions.flatMap((partition) => lateStarts(partition, listings));
+  if (late.length === 0) return { incomplete: deleted, unread: new Map() };
   try {
-    // Read after the listings: a log start offset only grows, so a deletion by Kafka in between is no finding.
-    const starts = await listOffsets(partitionsOf(late), 'first');
-    const aboveLogStart = late.flatMap((replica) => {
-      const start = starts.get(partitionName(replica));
-      if (start?.ok !== true) throw new Error(`${partitionName(replica)}: ${start?.reason ?? 'no log start offset'}`);
-      return start.value < replica.to ? [{ ...replica, from: Math.max(replica.from, start.value) }] : [];
+    const suspects = listOffsets === null ? late : await aboveLogStart(late, listOffsets);
+    const unexpired = suspects.length === 0 ? [] : await unexpiredAmong(suspects, metadata, segments);
+    const deletedByKey = new Map(deleted.map((replica) => [keyOf(replica), replica]));
+    const lost = withoutCopiesOfIntact(unexpired).map((replica) => {
+      const open = deletedByKey.get(keyOf(replica));
+      return open?.isOpen === true && open.from <= replica.from ? { ...replica, isOpen: true } : replica;
     });
-    const lost = aboveLogStart.length === 0 ? [] : await unexpiredAmong(aboveLogStart, metadata);
-    const isSame = (a: IncompleteReplica) => (b: IncompleteReplica) => a.broker === b.broker && replicaName(a) === replicaName(b);
-    return { incomplete: [...lost, ...deleted.filter((one) => !lost.some(isSame(one)))], unread };
+    const lostKeys = new Set(lost.map(keyOf));
+    return { incomplete: [...lost, ...deleted.filter((replica) => !lostKeys.has(keyOf(replica)))], unread: new Map() };
   } catch (error) {
-    for (const { host } of late) unread.set(host, errorReasonOf(error));
-    return { incomplete: deleted, unread };
+    return { incomplete: deleted, unread: new Map(late.map(({ host }) => [host, errorReasonOf(error)])) };
   }
+}
+
+/** Call it after the listings: a log start offset only grows, so a deletion by Kafka in between is no finding. */
+async function aboveLogStart(late: readonly LateStart[], listOffsets: KafkaAdmin['listOffsets']): Promise<readonly LateStart[]> {
+  const starts = await listOffsets(partitionsOf(late), 'first');
+  return late.flatMap((replica) => {
+    const start = starts.get(partitionName(replica));
+    if (start?.ok !== true) throw new Error(`${partitionName(replica)}: ${start?.reason ?? 'no log start offset'}`);
+    return start.value < replica.to ? [{ ...replica, from: Math.max(replica.from, start.value) }] : [];
+  });
+}
+
+/** A new replica begins where its leader does. So it lacks nothing if a trim or the retention explains why a peer begins as late. */
+function withoutCopiesOfIntact(late: readonly LateStart[]): readonly LateStart[] {
+  const keys = new Set(late.map(keyOf));
+  return late.filter((replica) => (replica.asLate ?? []).every((broker) => keys.has(keyOf({ ...replica, broker }))));
 }
 
 function replicasOf(partition: Partition, listings: readonly BrokerListing[]) {
@@ -190,6 +221,7 @@ function lateStarts(partition: Partition, listings: readonly BrokerListing[]): r
     if (first === null || earlier.length === 0) return [];
     const from = Math.min(...earlier.map((source) => source.first ?? first));
     const sources = earlier.map((source) => source.broker);
-    return [{ topic: partition.topic, partition: partition.partition, broker, host, dir, from, to: first, sources }];
+    const asLate = replicas.flatMap((peer) => (peer.deleted === null && (peer.first ?? -1) >= first ? peer.broker : []));
+    return [{ topic: partition.topic, partition: partition.partition, broker, host, dir, from, to: first, sources, asLate }];
   });
 }

@@ -41,8 +41,11 @@ export interface GapSources {
 }
 
 /** A listing that overlaps with Kafka's own deletions can show a gap, so only one that a second listing has too is reported. */
-export async function findGaps({ list, defaultPolicy }: GapSources, metadata: ClusterMetadata): Promise<ReplicaComparison> {
-  const first = await list();
+export async function findGaps(
+  first: SegmentListings,
+  { list, defaultPolicy }: GapSources,
+  metadata: ClusterMetadata,
+): Promise<ReplicaComparison> {
   const suspects = replicasWithGaps(first.files, metadata);
   if (suspects.length === 0) return { incomplete: [], unread: first.unread };
   try {

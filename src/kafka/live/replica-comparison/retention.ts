@@ -7,7 +7,7 @@ import { groupBy } from '../../../util/collections.js';
 import { partitionsOf, type LateStart, type RetentionJudge } from './compare.js';
 
 /** Records that expire this soon count as expired, because the clocks of the brokers and of this machine differ. */
-const CLOCK_TOLERANCE_MS = 300_000;
+export const CLOCK_TOLERANCE_MS = 300_000;
 
 export interface RetentionSources extends Pick<KafkaAdmin, 'offsetsForTime'> {
   /** The default topic configs of one running broker. */

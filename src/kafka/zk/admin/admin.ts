@@ -24,9 +24,7 @@ import { readZkClusterIds, readZkLeaderEpochs, kafka08RecordLog } from './record
 import { fetchRecords, readStartOrEndOffsets, readOffsetBoundsAtTime } from './records.js';
 import { alterTopicZnodes, markTopicForDeletion, createTopicZnodes } from './topic-znodes.js';
 import { sumOf } from '../../../util/collections.js';
-import { KAFKA_COMPONENT, placedInstancesOf } from '../../../model/queries/instances.js';
-import type { ResolvedCluster } from '../../../model/resolved.js';
-import { compareReplicas } from '../../live/replica-comparison/compare.js';
+import { compareZkReplicas } from './replica-comparison.js';
 
 const REQUEST_TIMEOUT_MS = 6000;
 /** Znode, relative to the chroot, that asks a running fams-ops to stop its reassignments. Exists until that run has read it. */
@@ -62,8 +60,7 @@ export const zkAdminFactory: KafkaAdminFactory = (resolved, live, deadlineMs = R
     setClusterConfig: (key) => Promise.reject(new Error(`Kafka 0.8.2 cannot set ${key} as a cluster-wide config`)),
     deleteTopics: (names) => inSession((client, chroot) => collectErrors(names, (name) => markTopicForDeletion(client, chroot, name))),
     listOffsets,
-    compareReplicas: (metadata) =>
-      compareReplicas(context, metadata, { listOffsets, defaultPolicy: () => defaultCleanupPolicy(resolved), unexpiredAmong: null }),
+    compareReplicas: (metadata) => compareZkReplicas(context, metadata),
     offsetsForTime: (partitions, time) => readOffsetBoundsAtTime(leaders, context, partitions, time),
     fetch: (partition, from, maxBytes) => fetchRecords(leaders, context, partition, from, maxBytes),
     reassignPartitions: (reassignments) => {
@@ -92,13 +89,6 @@ export const zkAdminFactory: KafkaAdminFactory = (resolved, live, deadlineMs = R
     transactions: null,
   };
 };
-
-function defaultCleanupPolicy(resolved: ResolvedCluster): Promise<string> {
-  const policies = placedInstancesOf(resolved, KAFKA_COMPONENT).map(
-    ({ instance }) => instance.settings.config['log.cleanup.policy'] ?? 'delete',
-  );
-  return Promise.resolve(policies.join());
-}
 
 const consumeStopRequest: ZkOperation<boolean> = async (client, chroot) => {
   const path = `${chroot}${STOP_REQUEST_PATH}`;

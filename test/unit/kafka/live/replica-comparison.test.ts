@@ -1,9 +1,10 @@
 // Random histories of one partition: segments roll and expire at each replica's own pace, and somebody may delete some.
 // Invariant: exactly the replicas that lack a segment which Kafka would keep are reported. The script runs on real files.
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, openSync, closeSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, openSync, closeSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { loadRemoteScript } from '../../../../src/hosts/session/scripts.js';
 import {
@@ -12,6 +13,7 @@ import {
   unexplainedLateStarts,
   withIntactSources,
   withoutReadablePeer,
+  type RetentionJudge,
 } from '../../../../src/kafka/live/replica-comparison/compare.js';
 import { findGaps, type GapSources } from '../../../../src/kafka/live/replica-comparison/gaps.js';
 import { parseListing, type BrokerListing } from '../../../../src/kafka/live/replica-comparison/listing.js';
@@ -30,6 +32,9 @@ const metadataWith = (config: Readonly<Record<string, string>>, leader = 0) =>
     BROKERS.map((id) => ({ id, host: `h${id}`, port: 9092 })),
     [{ name: 't', config, partitions: [{ partition: 0, leader, replicas: BROKERS, isr: BROKERS }] }],
   );
+
+const NO_SEGMENTS = { files: new Map(), unread: new Map() };
+const keepsAll: RetentionJudge = (replicas) => Promise.resolve(replicas);
 
 const listingOf = (broker: number, first: number, more = ''): BrokerListing => ({
   broker,
@@ -54,7 +59,12 @@ function compare(listings: readonly BrokerListing[], config: Readonly<Record<str
         ['t/0', partitions.length > 1 ? ({ ok: false, reason: 'INVALID_REQUEST' } as const) : ({ ok: true, value: logStart } as const)],
       ]),
     );
-  return incompleteAmong(listings, { listOffsets }, metadataWith({ 'cleanup.policy': 'delete', ...config }), judge);
+  return incompleteAmong(
+    listings,
+    NO_SEGMENTS,
+    { listOffsets, unexpiredAmong: judge },
+    metadataWith({ 'cleanup.policy': 'delete', ...config }),
+  );
 }
 
 it.each(Array.from({ length: 60 }, (_, i) => i))('reports exactly the replicas that somebody has cut (seed %i)', async (seed) => {
@@ -82,18 +92,29 @@ it('accepts what fams-ops has trimmed, but not a further deletion', async () => 
   ]);
 });
 
+it('accepts a replica that was copied from a trimmed one, and knows that a deleted segment is still served', async () => {
+  const found = async (...listings: readonly BrokerListing[]) =>
+    (await incompleteAmong(listings, NO_SEGMENTS, { listOffsets: null, unexpiredAmong: keepsAll }, metadataWith({}))).incomplete;
+  const trimmed = listingOf(1, 500, `trimmed t-0 ${segmentName(500).slice(0, 20)}\n`);
+  expect(await found(listingOf(0, 400), trimmed, listingOf(2, 500))).toEqual([]);
+  expect(await found(listingOf(0, 400), listingOf(1, 500, `deleted /data/t-0/${segmentName(400)}\n`), listingOf(2, 500))).toMatchObject([
+    { broker: 1, isOpen: true },
+    { broker: 2 },
+  ]);
+});
+
 it('says that it could not compare if a log start offset is unavailable', async () => {
   const listOffsets = () => Promise.reject(new Error('timed out'));
-  const { unread } = await incompleteAmong([listingOf(0, 0), listingOf(1, 5)], { listOffsets }, metadataWith({}), (all) =>
-    Promise.resolve(all),
-  );
+  const sources = { listOffsets, unexpiredAmong: keepsAll };
+  const { unread } = await incompleteAmong([listingOf(0, 0), listingOf(1, 5)], NO_SEGMENTS, sources, metadataWith({}));
   expect([...unread]).toEqual([['h1', 'timed out']]);
 });
 
-describe('a segment that was marked as lost at a stop', () => {
+describe('a segment that was marked as lost', () => {
   const lost = (base: number): string => `lost /data/t-0/${segmentName(base)}\n`;
   const found = async (...listings: readonly BrokerListing[]) =>
-    (await incompleteAmong(listings, { listOffsets: () => Promise.resolve(new Map()) }, metadataWith({}), null)).incomplete;
+    (await incompleteAmong(listings, NO_SEGMENTS, { listOffsets: null, unexpiredAmong: () => Promise.resolve([]) }, metadataWith({})))
+      .incomplete;
 
   it('is reported only while a peer has it', async () => {
     const own = listingOf(0, 0, lost(100));
@@ -112,22 +133,30 @@ describe('a segment that was marked as lost at a stop', () => {
 });
 
 describe('first-segments.sh', () => {
+  const PROCESS_SCRIPT = fileURLToPath(new URL('../../../../templates/service/process.sh', import.meta.url));
+  const WRITTEN = new Date('2026-01-01');
   const base = mkdtempSync(join(tmpdir(), 'fams-ops-segments-'));
   afterAll(() => rmSync(base, { recursive: true }));
 
   it.skipIf(process.platform !== 'linux')('tells a segment that somebody has deleted from one that Kafka has', () => {
     const dir = join(base, 'logs with space', 't-0');
     for (const path of [dir, join(base, 'run')]) mkdirSync(path, { recursive: true });
-    writeFileSync(join(base, 'run', 'kafka.child'), `${process.pid} 1 boot\n`);
     writeFileSync(join(dir, 'leader-epoch-checkpoint'), '0\n2\n3 10\n4 25\n');
     const files = [0, 10, 20, 30].map((offset) => openSync(join(dir, segmentName(offset)), 'w'));
     renameSync(join(dir, segmentName(0)), join(dir, `${segmentName(0)}.deleted`));
     rmSync(join(dir, `${segmentName(0)}.deleted`));
+    utimesSync(join(dir, segmentName(20)), WRITTEN, WRITTEN);
     rmSync(join(dir, segmentName(20)));
-    for (const offset of [15, 30]) writeFileSync(join(dir, segmentName(offset).replace('.log', '.lost')), '');
+    const mark = `. "$0"; process ${process.pid}; echo "$pid $start $boot" >"$1.child"; mark_lost_segments "$1"`;
+    execFileSync('sh', ['-c', mark, PROCESS_SCRIPT, join(base, 'run', 'kafka')]);
+    expect(statSync(join(dir, segmentName(20)))).toMatchObject({ size: 0, mtime: WRITTEN });
+    // Segment 5 has been replaced with an empty one, and segment 30 has been put back.
+    for (const name of [segmentName(5), ...[5, 30].map((offset) => segmentName(offset).replace('.log', '.lost'))])
+      writeFileSync(join(dir, name), '');
+    writeFileSync(join(dir, segmentName(30)), 'records');
     const output = execFileSync('sh', ['-c', loadRemoteScript('first-segments'), 'sh', base, join(dir, '..')], { encoding: 'utf8' });
     for (const file of files) closeSync(file);
-    expect([...parseListing(output)]).toEqual([['t-0', { dir, first: 10, deleted: 20, lost: [15], isTrimmed: false, logStart: 10 }]]);
+    expect([...parseListing(output)]).toEqual([['t-0', { dir, first: 10, deleted: 20, lost: [5, 20], isTrimmed: false, logStart: 10 }]]);
   });
 
   it('names a replica directory that was removed from a stopped broker', () => {
@@ -185,7 +214,8 @@ describe.each(['stopped', 'running'])('a gap in the replica of a %s broker', (st
       ]),
       unread: new Map<string, string>(),
     });
-  const gapsOf = (list: GapSources['list'], defaultPolicy = () => Promise.resolve('delete')) => findGaps({ list, defaultPolicy }, metadata);
+  const gapsOf = async (list: GapSources['list'], defaultPolicy = () => Promise.resolve('delete')) =>
+    findGaps(await list(), { list, defaultPolicy }, metadata);
 
   it.each(Array.from({ length: 40 }, (_, i) => i))('is found, and never invented (seed %i)', async (seed) => {
     const random = new Random(seed);
