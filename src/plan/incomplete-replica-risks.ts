@@ -109,7 +109,9 @@ export function replicaGuardOf(cluster: ComparedCluster): ReplicaGuard {
   function risksOfMove(move: Reassignment): readonly Risk[] {
     const { leader = -1, isr = [] } = states.get(replicaName(move)) ?? {};
     const kept = move.from.filter((broker) => move.to.includes(broker));
-    const sources = move.to.length > kept.length ? [...kept, leader] : kept;
+    // A new order of the same replicas removes none, and is how a repair lets an intact one lead.
+    const onlyReorders = kept.length === move.from.length && kept.length === move.to.length;
+    const sources = onlyReorders ? move.to.slice(0, 1) : [...kept, ...(move.to.length > kept.length ? [leader] : [])];
     const atRisk = comparison.incomplete.filter((one) => replicaName(one) === replicaName(move) && sources.includes(one.broker));
     // A gap shows only beside a peer, so a single readable replica proves nothing.
     const isCompared = isr.filter((broker) => !isUnread(broker)).length > 1;

@@ -98,10 +98,13 @@ describeGenerations(
       for (const host of hosts) for (const { name } of topics) await expectAllRecords(name, host);
     });
 
-    it.runIf(generation === KAFKA_4)('copies one replica with replace', async () => {
-      await deleteFirstSegment(1, 'orders');
-      await fams.succeed('replace', bed.address(1), '--replica', 'orders-0');
-      await expectAllRecords('orders', 1);
+    it.runIf(generation === KAFKA_4)('copies the replicas of the leader and its successor with replace', async () => {
+      const [leader = NaN, successor = NaN] = await hostsOf('orders');
+      for (const host of [leader, successor]) await deleteFirstSegment(host, 'orders');
+      await fams.run('replace', bed.address(leader), '--replica', 'orders-0');
+      expect(await problems('kafka.corruption')).toMatchObject([{ message: expect.not.stringContaining(bed.address(leader)) as unknown }]);
+      await fams.succeed('replace', bed.address(successor), '--replica', 'orders-0');
+      for (const host of [leader, successor]) await expectAllRecords('orders', host);
     });
 
     it('holds back a stopped broker that lacks its oldest segment', async () => {

@@ -99,6 +99,10 @@ describe('an incomplete replica on broker 1', () => {
     expect([ofMove([1, 0, 2]), ofMove([0, 2, 3])]).toMatchObject([REFUSED, []]);
   });
 
+  it('may stop being the preferred leader', () => {
+    expect(guardOf({ replicas: [1, 0, 2], leader: 1, incomplete: [1] }).ofMove([2, 1, 0])).toEqual([]);
+  });
+
   it('may not be the leader that new replicas copy', () => {
     const { ofMove } = guardOf({ leader: 1, incomplete: [1] });
     expect([ofMove([3, 4]), ofMove([0, 2])]).toMatchObject([REFUSED, []]);
@@ -155,9 +159,10 @@ it('accepts no reassignment that keeps or copies an incomplete replica, in 5,000
     const incomplete = replicas.length > 1 && random.chance(0.7) ? [random.pick(replicas)] : [];
     return { replicas, incomplete, leader: random.pick(replicas), unread: BROKERS.filter(() => random.chance(0.2)), to: some() };
   }).filter((situation) => guardOf(situation).ofMove(situation.to).length === 0);
-  const harmful = accepted.filter(({ replicas, incomplete, leader, to }) =>
-    to.some((id) => incomplete.includes(replicas.includes(id) ? id : leader)),
-  );
+  const harmful = accepted.filter(({ replicas, incomplete, leader, to }) => {
+    const onlyReorders = to.toSorted().join() === replicas.toSorted().join();
+    return (onlyReorders ? [to[0]] : to).some((id) => incomplete.includes(replicas.includes(id) ? id : leader));
+  });
   expect(harmful).toEqual([]);
   expect(accepted.length).toBeGreaterThan(1000);
 });
