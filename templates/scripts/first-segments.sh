@@ -2,7 +2,7 @@
 #   first PATH             the oldest segment of each replica
 #   start REPLICA OFFSET   where its oldest leader epoch begins. Kafka moves that along when it deletes segments.
 #   deleted PATH           each segment that the broker has open under its own name, although it is gone. Kafka renames one before deleting it.
-#   lost PATH              each such segment that process.sh has marked and replaced with an empty one, unless it is back
+#   lost PATH              each such segment that process.sh has marked, unless it is back. An empty file in its place does not count.
 #   removed PATH OFFSET    each replica directory that a stopped broker had flushed up to OFFSET, and that somebody else has removed
 #   trimmed REPLICA BASE   the oldest segment that segments-delete.sh has kept
 # requires: nothing

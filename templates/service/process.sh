@@ -84,12 +84,14 @@ fingerprint() {
 }
 
 # mark_lost_segments RUN: a broker's open files may be the only evidence that somebody has deleted a segment; see first-segments.sh.
-# An empty segment of the same age keeps the log start offset after a restart, so that the followers keep their copies.
+# On Kafka 4, an empty segment of the same age keeps the log start offset after a restart, so that the followers keep their copies.
+# Kafka 0.8, which has no meta.properties, would not start with one: its shutdown writes the deleted index again, filled with NUL bytes.
 mark_lost_segments() {
   [ "${1##*/}" = kafka ] && lives "$1.child" || return 0
   # shellcheck disable=SC2012
   ls -l "/proc/$pid/fd" | sed -n -e '/\/__cluster_metadata-0\//d' -e 's|^.* \([0-9]*\) -> \(/.*/[0-9]\{20\}\)\.log (deleted)$|\1 \2|p' |
     while read -r fd segment; do
-      [ -e "$segment.lost" ] || [ -e "$segment.log" ] || { true >"$segment.lost" && touch -r "/proc/$pid/fd/$fd" "$segment.log"; }
+      [ ! -e "$segment.lost" ] && [ ! -e "$segment.log" ] && true >"$segment.lost" || continue
+      [ ! -e "${segment%/*/*}/meta.properties" ] || touch -r "/proc/$pid/fd/$fd" "$segment.log"
     done
 } 2>/dev/null

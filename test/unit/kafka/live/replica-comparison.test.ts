@@ -141,6 +141,7 @@ describe('first-segments.sh', () => {
   it.skipIf(process.platform !== 'linux')('tells a segment that somebody has deleted from one that Kafka has', () => {
     const dir = join(base, 'logs with space', 't-0');
     for (const path of [dir, join(base, 'run')]) mkdirSync(path, { recursive: true });
+    writeFileSync(join(dir, '..', 'meta.properties'), '');
     writeFileSync(join(dir, 'leader-epoch-checkpoint'), '0\n2\n3 10\n4 25\n');
     const files = [0, 10, 20, 30].map((offset) => openSync(join(dir, segmentName(offset)), 'w'));
     renameSync(join(dir, segmentName(0)), join(dir, `${segmentName(0)}.deleted`));
