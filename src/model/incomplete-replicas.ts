@@ -17,6 +17,8 @@ export interface IncompleteReplica extends PartitionId {
   readonly sources: readonly number[];
   /** True while the running broker still serves the deleted files. */
   readonly isOpen?: boolean;
+  /** The host of the partition's leader, if that is another broker and no longer serves all records. */
+  readonly incompleteLeader?: HostName;
 }
 
 export interface ReplicaComparison {

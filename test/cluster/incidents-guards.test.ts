@@ -142,6 +142,18 @@ describeGenerations(
       await expectAllRecords('clicks', 1);
     });
 
+    it.runIf(generation !== KAFKA_4)('lets the intact replica lead before two truncated ones are copied again', async () => {
+      await fams.healthy();
+      const [leader = NaN, successor = NaN] = await hostsOf('orders');
+      for (const host of [leader, successor]) await shell(host, 'truncate -s 0 "$(ls kafka-logs/orders-0/*.log | sed -n 2p)"');
+      const { todo } = await fams.fail(5, 'RISK_REFUSED', 'stop', ...brokerOn(leader));
+      expect(todo.join()).toMatch(new RegExp(`limit ${bed.address(successor)}.*limit ${bed.address(leader)}`));
+      for (const host of [successor, leader]) await fams.succeed('stop', ...brokerOn(host));
+      for (const host of [successor, leader]) await shell(host, 'rm -r kafka-logs/orders-0');
+      await fams.succeed('start');
+      await expectAllRecords('orders', leader);
+    });
+
     it.runIf(generation === KAFKA_4)('starts the intact brokers first if segments were deleted while all were stopped', async () => {
       await fams.succeed('stop', '--yes');
       await deleteFirstSegment(3, 'orders');

@@ -60,7 +60,10 @@ export async function replaceReplica(options: ReplaceReplicaOptions): Promise<Ou
     requireHostsInInventory(cluster, [host]);
     if (!canReadReplicas({ cluster }))
       throw new AppError('USAGE', `--replica needs Kafka 4, but the cluster runs ${cluster.software.kafka.version}.`, {
-        todo: [`To copy all replicas again, replace the failing disk and run "fams-ops replace ${host}".`],
+        todo: [
+          `If the disk is failing, replace it and run "fams-ops replace ${host}", which copies all replicas again.`,
+          'If segments were deleted, "fams-ops verify --only kafka.corruption" gives the steps.',
+        ],
       });
   };
   const subject = [host, '--replica', replicaName(id)];

@@ -20,5 +20,8 @@ export function incompleteReplicaRemedy(replicas: readonly [IncompleteReplica, .
     return remedy`Run ${restarts('fams-ops replace', host, '--replica', replicaName(first))}, which copies an intact replica.`;
   const stop = conditional(restarts('fams-ops stop kafka --limit', host));
   const remove = on(host, destroys('rm -r', ...replicas.map(({ dir }) => dir)));
+  const leaders = [...new Set(replicas.flatMap(({ incompleteLeader }) => incompleteLeader ?? []))];
+  if (leaders.length > 0)
+    return remedy`The leader on ${formatList(leaders)} is incomplete too, so a new copy would be as well. To let an intact replica lead, run ${stop}, then ${conditional(restarts('fams-ops stop kafka --limit', leaders.join()))}; writes may fail meanwhile. Run ${conditional(remove)}, and delete the incomplete replicas on ${formatList(leaders)} too. Then run ${conditional(changes('fams-ops start'))}.`;
   return remedy`Other brokers have these records. To copy the replicas from them, run ${stop}, then ${conditional(remove)}, then ${conditional(ops.start('kafka', host))}.`;
 }

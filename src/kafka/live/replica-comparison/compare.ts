@@ -85,10 +85,16 @@ export async function compareReplicas(
 export function withIntactSources(found: readonly IncompleteReplica[], metadata: ClusterMetadata): readonly IncompleteReplica[] {
   const running = registeredBrokerIds(metadata);
   const byReplica = groupBy(found, keyOf);
-  return [...byReplica.values()].map(([replica]) => ({
-    ...replica,
-    sources: replica.sources.filter((peer) => running.has(peer) && !byReplica.has(keyOf({ ...replica, broker: peer }))),
-  }));
+  const leaders = new Map(activePartitions(metadata).map((state) => [replicaName(state), state.leader]));
+  return [...byReplica.values()].map(([replica]) => {
+    const on = (broker: number): IncompleteReplica | undefined => byReplica.get(keyOf({ ...replica, broker }))?.[0];
+    const leader = on(leaders.get(replicaName(replica)) ?? -1);
+    return {
+      ...replica,
+      sources: replica.sources.filter((peer) => running.has(peer) && on(peer) === undefined),
+      ...(leader !== undefined && leader !== replica && leader.isOpen !== true && { incompleteLeader: leader.host }),
+    };
+  });
 }
 
 /** The hosts with a replica that does not begin at offset 0, and whose in-sync peers are all unreadable. */

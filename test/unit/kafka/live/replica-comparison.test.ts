@@ -18,6 +18,7 @@ import {
 import { findGaps, type GapSources } from '../../../../src/kafka/live/replica-comparison/gaps.js';
 import { parseListing, type BrokerListing } from '../../../../src/kafka/live/replica-comparison/listing.js';
 import { retentionJudgeOf } from '../../../../src/kafka/live/replica-comparison/retention.js';
+import { incompleteReplicaRemedy } from '../../../../src/model/checks/incomplete-replica-remedy.js';
 import { metadataOf } from '../../../../src/model/queries/topics.js';
 import { Random } from '../../../world/random.js';
 
@@ -120,6 +121,15 @@ describe('a segment that was marked as lost', () => {
     const own = listingOf(0, 0, lost(100));
     expect(await found(own, listingOf(1, 0))).toMatchObject([{ broker: 0, from: 100, sources: [1], isOpen: false }]);
     expect([await found(own), await found(own, listingOf(1, 200)), await found(own, listingOf(1, 0, lost(100)))]).toEqual([[], [], []]);
+  });
+
+  it('is not copied again from a leader that has lost records too', async () => {
+    const remedyWith = async (leader: BrokerListing): Promise<string> => {
+      const [, follower] = withIntactSources(await found(leader, listingOf(1, 0, lost(200)), listingOf(2, 0)), metadataWith({}));
+      return follower === undefined ? '' : incompleteReplicaRemedy([follower], false).fix;
+    };
+    expect(await remedyWith(listingOf(0, 0, lost(100)))).toMatch(/stop kafka --limit h1.*stop kafka --limit h0/);
+    expect(await remedyWith(listingOf(0, 0, `deleted /data/t-0/${segmentName(100)}\n`))).toMatch(/^Other brokers have these records/);
   });
 
   it('has no source that is down or lacks other records', async () => {
