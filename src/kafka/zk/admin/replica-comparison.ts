@@ -36,10 +36,12 @@ const hasNewerSegmentBefore = (segments: readonly Segment[], offset: number, tim
 
 export const fileRetentionJudgeOf =
   ({ defaultsOf, samples, now }: FileRetentionSources): RetentionJudge =>
-  async (replicas, { topics, times }, { files }) => {
+  async (replicas, { topics, times }, { files, unread }) => {
     const configs = indexByName(topics);
     const segments = new Map([...files].map(([broker, own]) => [broker, new Map(own.map((one) => [replicaName(one), one.segments]))]));
     const isUnexpired = async (replica: LateStart): Promise<boolean> => {
+      // Without its size, the replica cannot be judged. The comparison names its host as unread.
+      if (unread.has(replica.host)) return false;
       const segmentsOn = (broker: number): readonly Segment[] => segments.get(broker)?.get(replicaName(replica)) ?? [];
       const config = configs.get(replica.topic)?.config ?? {};
       const { topicDefaults, since } = await defaultsOf(replica.broker);
