@@ -19,7 +19,7 @@ const optionsFor = (generation: StreamingGeneration): ClusterOptions => ({
   },
 });
 
-describeGenerations('an everyday change', optionsFor, ({ bed, fams, generation }) => {
+describeGenerations('an everyday change', optionsFor, ({ bed, fams, generation, kcat }) => {
   const count = async (command: string): Promise<number> => Number((await bed.exec(HOST, ['sh', '-c', `${command} | wc -l`])).stdout);
   const provision = async (changes: TestInventory, ...flags: readonly string[]) => {
     await fams.writeInventory(changes);
@@ -49,6 +49,14 @@ describeGenerations('an everyday change', optionsFor, ({ bed, fams, generation }
     const { result, statusOf, jvms } = await provision({ topics, users });
     expect([result.changes, jvms, statusOf('kafka.users')]).toEqual([4, 0, 'ok']);
     await fams.succeed('plan', '--exit-code');
+  });
+
+  it.runIf(generation !== KAFKA_4)('makes the broker apply the configs of many topics that change at once', async () => {
+    const names = Array.from({ length: 20 }, (_, i) => `many-${i}`);
+    for (const bytes of [100, 10_000])
+      await provision({ topics: [...topics, ...names.map((name) => ({ name, partitions: 1, config: { 'max.message.bytes': bytes } }))] });
+    for (const name of names) await kcat.produce(name, ['x'.repeat(1000)]);
+    for (const name of names) expect(await kcat.consume(name), name).toHaveLength(1);
   });
 
   it('keeps the console round trip after a restart', async () => {

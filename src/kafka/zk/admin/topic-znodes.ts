@@ -22,6 +22,8 @@ type AvailableBrokers = Pick<ReplicaAssignmentInput, 'brokers' | 'racks'>;
 
 type Config = Topic['config'];
 
+const NOTIFICATION_PREFIX = 'config_change_';
+
 /** Writes the config first, so that it exists when the controller sees the topic. */
 export async function createTopicZnodes(
   client: ZooKeeperClient,
@@ -39,14 +41,17 @@ export async function createTopicZnodes(
   ]);
 }
 
-/** Adds partitions and changes configs. Brokers reload a topic's config only when a znode under /config/changes names the topic. */
+/**
+ * Adds partitions and changes configs. Brokers reload a topic's config only when a znode under /config/changes names the topic.
+ * @returns the id of that notification; null if the config is unchanged
+ */
 export async function alterTopicZnodes(
   client: ZooKeeperClient,
   chroot: string,
   name: string,
   { partitions, set, unset }: TopicChange,
   available: AvailableBrokers,
-): Promise<void> {
+): Promise<number | null> {
   const assignmentWrites =
     partitions === null
       ? []
@@ -55,10 +60,12 @@ export async function alterTopicZnodes(
   const configWrites = changed
     ? [
         await upsertRequest(client, configPath(chroot, name), (text) => configNode(without({ ...configOf(text), ...set }, unset))),
-        createZNodeRequest(`${chroot}/config/changes/config_change_`, json(name), 'sequential'),
+        createZNodeRequest(`${chroot}/config/changes/${NOTIFICATION_PREFIX}`, json(name), 'sequential'),
       ]
     : [];
   await client.commit([...assignmentWrites, ...configWrites]);
+  const newest = changed ? (await client.getChildren(`${chroot}/config/changes`))?.toSorted().at(-1) : undefined;
+  return newest === undefined ? null : Number(newest.slice(NOTIFICATION_PREFIX.length));
 }
 
 /** Idempotent. The controller removes the marker once the topic is deleted. */
