@@ -178,6 +178,22 @@ describeGenerations(
       await expectAllRecords('orders', 2);
     });
 
+    it.runIf(generation !== KAFKA_4)('keeps the last replica with the oldest records, also after changes of other configs', async () => {
+      const kafka = { config: { 'num.io.threads': 4 } };
+      await fams.writeInventory({ kafka });
+      await fams.succeed('provision');
+      const [leader = NaN, ...followers] = await hostsOf('clicks');
+      for (const host of followers) {
+        await fams.succeed('stop', ...brokerOn(host), '--allow', 'data-loss');
+        await deleteFirstSegment(host, 'clicks');
+        await fams.fail(5, 'RISK_REFUSED', 'start');
+        await fams.run('start', '--allow', 'data-loss');
+      }
+      await faults.tool(1, ...generation.configure('clicks', { 'max.message.bytes': '900000' }), ...generation.entry(bed.address(1)));
+      const destroy = ['destroy', '--confirm', 'fams', '--data', '--limit', bed.address(leader)];
+      expect((await fams.fail(5, 'RISK_REFUSED', ...destroy)).what).toContain('has the oldest records of clicks-0');
+    });
+
     it('restarts no broker on a host whose clock is days ahead', async () => {
       await bed.clock(3, '+8d');
       expect(await problems('host.clock')).toMatchObject([{ status: 'crit', target: bed.address(3) }]);

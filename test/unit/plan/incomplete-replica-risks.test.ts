@@ -16,6 +16,8 @@ interface Situation {
   readonly stopped?: readonly number[];
   readonly unreachable?: readonly number[];
   readonly isOpen?: boolean;
+  /** The brokers that have older records than broker 1, which an earlier retention may explain. */
+  readonly longer?: readonly number[];
 }
 
 /** As on a real cluster, a gap is found only in a readable replica that has the files open, or a readable, intact peer. */
@@ -27,6 +29,7 @@ function guardOf({
   stopped = [],
   unreachable = [],
   isOpen = false,
+  longer = [],
 }: Situation) {
   const sources = replicas.filter((id) => !incomplete.includes(id) && !unread.includes(id));
   const found = incomplete.filter((id) => !unread.includes(id) && (isOpen || sources.length > 0));
@@ -43,6 +46,8 @@ function guardOf({
         sources,
         isOpen,
       })),
+      shorter:
+        longer.length === 0 ? [] : [{ topic: 't', partition: 0, broker: 1, host: 'h1', dir: '/d/t-0', from: 0, to: 9, sources: longer }],
       unread: new Map(unread.map((id) => [`h${id}`, 'timed out'])),
     },
     metadata: metadataOf(
@@ -107,6 +112,14 @@ describe('an incomplete replica on broker 1', () => {
     const { ofMove } = guardOf({ leader: 1, incomplete: [1] });
     expect([ofMove([3, 4]), ofMove([0, 2])]).toMatchObject([REFUSED, []]);
   });
+});
+
+it('lets a shorter replica lead, but keeps the last one with the oldest records', () => {
+  const { ofStop, ofMove, risksOfChange } = guardOf({ longer: [0] });
+  const refused = [{ name: 'data-loss', detail: 'only h0 has the oldest records of t-0, from offset 0' }];
+  expect([ofStop(0), ofMove([1, 0, 2]), ofMove([0, 1]), ofMove([1, 2, 3])]).toEqual([[], [], [], []]);
+  const destroy = risksOfChange({ action, broker: 0, starts: false, stops: false, deletesData: true });
+  expect([ofMove([1, 2]), destroy]).toMatchObject([refused, refused]);
 });
 
 describe('a broker 1 whose replicas could not be listed', () => {

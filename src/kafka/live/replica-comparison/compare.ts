@@ -20,6 +20,8 @@ export interface LateStart extends IncompleteReplica {
   readonly to: number;
   /** The brokers whose replica begins no earlier, although they have no deleted segment open. */
   readonly asLate?: readonly number[];
+  /** Set if an earlier config of the topic may explain it. */
+  readonly mayHaveExpired?: true;
 }
 
 /** Kafka rejects a request that names a partition twice. */
@@ -66,7 +68,7 @@ export async function compareReplicas(
 ): Promise<ReplicaComparison> {
   const list = (): Promise<SegmentListings> => listSegments(hosts, metadata);
   const [read, segments] = await Promise.all([readListings(hosts), list()]);
-  const [gaps, { incomplete, unread }] = await Promise.all([
+  const [gaps, { incomplete, shorter = [], unread }] = await Promise.all([
     findGaps(segments, { list, defaultPolicy: sources.defaultPolicy }, metadata),
     incompleteAmong(read.listings, segments, sources, metadata),
   ]);
@@ -77,6 +79,7 @@ export async function compareReplicas(
   ];
   return {
     incomplete: withIntactSources([...incomplete, ...gaps.incomplete], metadata),
+    shorter,
     unread: new Map([...gaps.unread, ...unjudged, ...unread, ...failed]),
   };
 }
@@ -166,12 +169,16 @@ export async function incompleteAmong(
     const suspects = listOffsets === null ? late : await aboveLogStart(late, listOffsets);
     const unexpired = suspects.length === 0 ? [] : await unexpiredAmong(suspects, metadata, segments);
     const deletedByKey = new Map(deleted.map((replica) => [keyOf(replica), replica]));
-    const lost = withoutCopiesOfIntact(unexpired).map((replica) => {
-      const open = deletedByKey.get(keyOf(replica));
-      return open?.isOpen === true && open.from <= replica.from ? { ...replica, isOpen: true } : replica;
-    });
+    const unexplained = withoutCopiesOfIntact(unexpired);
+    const shorter = unexplained.filter(({ mayHaveExpired }) => mayHaveExpired === true);
+    const lost = unexplained
+      .filter(({ mayHaveExpired }) => mayHaveExpired !== true)
+      .map((replica) => {
+        const open = deletedByKey.get(keyOf(replica));
+        return open?.isOpen === true && open.from <= replica.from ? { ...replica, isOpen: true } : replica;
+      });
     const lostKeys = new Set(lost.map(keyOf));
-    return { incomplete: [...lost, ...deleted.filter((replica) => !lostKeys.has(keyOf(replica)))], unread: new Map() };
+    return { incomplete: [...lost, ...deleted.filter((replica) => !lostKeys.has(keyOf(replica)))], shorter, unread: new Map() };
   } catch (error) {
     return { incomplete: deleted, unread: new Map(late.map(({ host }) => [host, errorReasonOf(error)])) };
   }

@@ -39,33 +39,34 @@ export const fileRetentionJudgeOf =
   async (replicas, { topics, times }, { files, unread }) => {
     const configs = indexByName(topics);
     const segments = new Map([...files].map(([broker, own]) => [broker, new Map(own.map((one) => [replicaName(one), one.segments]))]));
-    const isUnexpired = async (replica: LateStart): Promise<boolean> => {
+    const judge = async (replica: LateStart): Promise<readonly LateStart[]> => {
       // Without its size, the replica cannot be judged. The comparison names its host as unread.
-      if (unread.has(replica.host)) return false;
+      if (unread.has(replica.host)) return [];
       const segmentsOn = (broker: number): readonly Segment[] => segments.get(broker)?.get(replicaName(replica)) ?? [];
       const config = configs.get(replica.topic)?.config ?? {};
       const { topicDefaults, since } = await defaultsOf(replica.broker);
       const [policy, retentionMs, retentionBytes] = RETENTION_KEYS.map((key) => config[key] ?? topicDefaults.get(key)?.value);
       const expires = policy?.toLowerCase() !== 'compact';
       const maxBytes = Number(retentionBytes);
-      if (expires && maxBytes >= 0 && sumOf(segmentsOn(replica.broker), ({ bytes }) => bytes) >= maxBytes) return false;
+      if (expires && maxBytes >= 0 && sumOf(segmentsOn(replica.broker), ({ bytes }) => bytes) >= maxBytes) return [];
       const { created = 0, configured = null } = times?.topics.get(replica.topic) ?? {};
-      // An earlier config may have expired whatever was written before the current one.
-      const keptAfter = Math.max(
-        expires ? now() - Number(retentionMs) + CLOCK_TOLERANCE_MS : 0,
-        configured ?? 0,
-        RETENTION_KEYS.every((key) => key in config) ? 0 : since,
-      );
-      if (created >= keptAfter) return true;
+      const expiredUntil = expires ? now() - Number(retentionMs) + CLOCK_TOLERANCE_MS : 0;
+      // An earlier default of the brokers would also have expired a peer's segment that ends before this replica begins.
+      const lacksWholeSegment = replica.sources.some((peer) => Number(segmentsOn(peer)[1]?.base) <= replica.to);
+      const keptAfter = Math.max(expiredUntil, lacksWholeSegment || RETENTION_KEYS.every((key) => key in config) ? 0 : since);
+      // A topic's retention can be lowered so briefly that only some brokers apply it.
+      const certainAfter = Math.max(keptAfter, configured ?? 0);
+      if (created >= certainAfter) return [replica];
       // The samples are large, so the peers' file times come first. They prove nothing, because a copied replica has new ones.
-      if (!replica.sources.some((peer) => hasNewerSegmentBefore(segmentsOn(peer), replica.to, keptAfter))) return false;
+      if (!replica.sources.some((peer) => hasNewerSegmentBefore(segmentsOn(peer), replica.to, keptAfter))) return [];
       const sampled = await samples();
       const problem = sampled.missing.get(replica.host);
       if (problem !== undefined) throw new Error(problem);
-      return (sampled.writtenAt(replica, replica.to - 1)?.after ?? 0) >= keptAfter;
+      const writtenAfter = Math.max(created, sampled.writtenAt(replica, replica.to - 1)?.after ?? 0);
+      if (writtenAfter >= certainAfter) return [replica];
+      return writtenAfter >= keptAfter && lacksWholeSegment ? [{ ...replica, mayHaveExpired: true }] : [];
     };
-    const verdicts = await Promise.all(replicas.map(isUnexpired));
-    return replicas.filter((_, i) => verdicts[i]);
+    return (await Promise.all(replicas.map(judge))).flat();
   };
 
 async function readDefaults({ resolved, live }: Hosts, id: number): Promise<DatedDefaults> {

@@ -13,8 +13,9 @@ const NOW = 1000;
 const SEGMENT = 20;
 
 interface History {
-  /** The first offset of the replica on broker 0. Broker 1 has all records. */
+  /** The first offsets of the replicas on the brokers 0 and 1. */
   readonly first: number;
+  readonly peerFirst?: number;
   readonly hours: number;
   readonly bytes?: number;
   /** The hour in which the retention was set, and where. */
@@ -26,7 +27,10 @@ interface History {
 const sampled: FileRetentionSources['samples'] = () =>
   Promise.resolve({ missing: new Map(), writtenAt: (_, offset) => ({ after: offset * HOUR_MS, before: (offset + 1) * HOUR_MS }) });
 
-async function isReported({ first, hours, bytes = -1, changed, copied = 0 }: History, samples = sampled): Promise<boolean> {
+async function verdictOn(
+  { first, peerFirst = 0, hours, bytes = -1, changed, copied = 0 }: History,
+  samples = sampled,
+): Promise<'intact' | 'shorter' | 'incomplete'> {
   const filesOf = (from: number, since: number) => {
     const bases = Array.from({ length: Math.ceil((NOW - from) / SEGMENT) }, (_, i) => from + i * SEGMENT);
     const segments = bases.map((base) => {
@@ -47,8 +51,10 @@ async function isReported({ first, hours, bytes = -1, changed, copied = 0 }: His
     samples,
     now: () => NOW * HOUR_MS,
   });
-  const files = new Map([filesOf(first, 0), filesOf(0, copied)].entries());
-  return (await judge([late], metadata, { files, unread: new Map() })).length > 0;
+  const files = new Map([filesOf(first, 0), filesOf(peerFirst, copied)].entries());
+  const [found] = await judge([late], metadata, { files, unread: new Map() });
+  if (found === undefined) return 'intact';
+  return found.mayHaveExpired === true ? 'shorter' : 'incomplete';
 }
 
 it.each(Array.from({ length: 100 }, (_, i) => i))('tells a deletion from the retention (seed %i)', async (seed) => {
@@ -57,14 +63,20 @@ it.each(Array.from({ length: 100 }, (_, i) => i))('tells a deletion from the ret
   const bytes = random.pick([-1, 400]);
   const changed = { at: random.pick([0, random.between(0, 800)]), in: random.pick(['topic', 'broker'] as const) };
   const history = { hours, bytes, changed, copied: random.pick([0, random.between(0, NOW)]) };
+  const coveredFrom = Math.max(NOW - hours, bytes < 0 ? 0 : NOW - bytes);
   // Before the change, the retention may have been an hour.
-  const keptFrom = Math.max(NOW - hours, changed.at, bytes < 0 ? 0 : NOW - bytes);
-  expect(await isReported({ ...history, first: random.between(keptFrom + 2 * SEGMENT, NOW - 1) })).toBe(true);
-  if (keptFrom > 0) expect(await isReported({ ...history, first: random.between(1, keptFrom) })).toBe(false);
+  const keptFrom = Math.max(coveredFrom, changed.at);
+  expect(await verdictOn({ ...history, first: random.between(keptFrom + 2 * SEGMENT, NOW - 1) })).toBe('incomplete');
+  expect(await verdictOn({ ...history, first: random.between(coveredFrom + 2 * SEGMENT, NOW - 1) })).not.toBe('intact');
+  if (coveredFrom > 0) expect(await verdictOn({ ...history, first: random.between(1, coveredFrom) })).toBe('intact');
+  if (keptFrom <= SEGMENT) return;
+  const first = random.between(SEGMENT, keptFrom);
+  expect(await verdictOn({ ...history, first, peerFirst: first - random.between(1, SEGMENT - 1) })).toBe('intact');
+  if (changed.in === 'topic') expect(await verdictOn({ ...history, first })).not.toBe('incomplete');
 });
 
 it('reads the samples only if a peer has newer files, and fails if they are unreadable', async () => {
   const unreadable = () => Promise.resolve({ missing: new Map([['h0', 'timed out']]), writtenAt: () => null });
-  expect(await isReported({ first: 700, hours: 300 }, unreadable)).toBe(false);
-  await expect(isReported({ first: 800, hours: 300 }, unreadable)).rejects.toThrow('timed out');
+  expect(await verdictOn({ first: 700, hours: 300 }, unreadable)).toBe('intact');
+  await expect(verdictOn({ first: 800, hours: 300 }, unreadable)).rejects.toThrow('timed out');
 });
