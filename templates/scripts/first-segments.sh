@@ -2,7 +2,7 @@
 #   first PATH             the oldest segment of each replica
 #   start REPLICA OFFSET   where its oldest leader epoch begins. Kafka moves that along when it deletes segments.
 #   deleted PATH           each segment that the broker has open under its own name, although it is gone. Kafka renames one before deleting it.
-#   lost PATH              each such segment that process.sh has marked, unless it is back. An empty file in its place does not count.
+#   lost PATH              each such segment that process.sh has marked, unless it is back
 #   removed PATH OFFSET    each replica directory that a stopped broker had flushed up to OFFSET, and that somebody else has removed
 #   trimmed REPLICA BASE   the oldest segment that segments-delete.sh has kept
 # requires: nothing
@@ -15,13 +15,12 @@ for dir; do
   for replica in "$dir"/*-*[0-9]; do
     [ ! -d "$replica" ] || { [ -r "$replica" ] && [ -x "$replica" ]; } || { echo "cannot read $replica" >&2 && exit 1; }
     for segment in "$replica"/*.log; do
-      [ -s "$segment" ] || [ ! -e "${segment%.log}.lost" ] || continue
       [ ! -e "$segment" ] || printf 'first %s\n' "$segment"
       { read -r _ && read -r _ && read -r _ offset && echo "start ${replica##*/} $offset"; } 2>/dev/null <"$replica/leader-epoch-checkpoint"
       break
     done
     for marker in "$replica"/*.lost; do
-      [ ! -e "$marker" ] || [ -s "${marker%.lost}.log" ] || printf 'lost %s\n' "${marker%.lost}.log"
+      [ ! -e "$marker" ] || [ -e "${marker%.lost}.log" ] || printf 'lost %s\n' "${marker%.lost}.log"
     done
   done
   grep -qsF kafka.Kafka "/proc/${pid:-none}/cmdline" || while read -r topic partition offset; do

@@ -84,14 +84,9 @@ fingerprint() {
 }
 
 # mark_lost_segments RUN: a broker's open files may be the only evidence that somebody has deleted a segment; see first-segments.sh.
-# On Kafka 4, an empty segment of the same age keeps the log start offset after a restart, so that the followers keep their copies.
-# Kafka 0.8, which has no meta.properties, would not start with one: its shutdown writes the deleted index again, filled with NUL bytes.
+# An empty segment in its place would keep Kafka 4's log start offset, but lookups by time would end there, and readers would skip silently.
 mark_lost_segments() {
   [ "${1##*/}" = kafka ] && lives "$1.child" || return 0
   # shellcheck disable=SC2012
-  ls -l "/proc/$pid/fd" | sed -n -e '/\/__cluster_metadata-0\//d' -e 's|^.* \([0-9]*\) -> \(/.*/[0-9]\{20\}\)\.log (deleted)$|\1 \2|p' |
-    while read -r fd segment; do
-      [ ! -e "$segment.lost" ] && [ ! -e "$segment.log" ] && true >"$segment.lost" || continue
-      [ ! -e "${segment%/*/*}/meta.properties" ] || touch -r "/proc/$pid/fd/$fd" "$segment.log"
-    done
+  ls -l "/proc/$pid/fd" | sed -n 's|^.* -> \(/.*/[0-9]\{20\}\)\.log (deleted)$|\1.lost|p' | while read -r marker; do true >"$marker"; done
 } 2>/dev/null

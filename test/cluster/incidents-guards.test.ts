@@ -73,19 +73,22 @@ describeGenerations(
       for (const host of followers) await expectAllRecords('orders', host);
     });
 
-    it('keeps the copies of a deleted segment after a crash of its broker, also once that leads again', async () => {
-      const [leader = NaN, follower = NaN] = await hostsOf('orders');
-      await deleteFirstSegment(leader, 'orders');
-      await expect.poll(() => shell(leader, 'ls kafka-logs/orders-0'), PATIENCE).toContain(`${FIRST_SEGMENT}.lost`);
-      await faults.signal(leader, 'kafka', 'KILL');
-      await fams.run('restart', ...brokerOn(leader), '--allow', 'data-loss');
-      expect((await kcat.consume('orders')).length).toBeLessThan(VALUES.length);
-      const [finding] = await problems('kafka.corruption');
-      expect([finding?.status, finding?.message]).toEqual(['crit', expect.stringContaining('has lost the files')]);
-      for (const { argv, host } of finding?.commands ?? [])
-        await (host === null ? fams.succeed(...argv.slice(1)) : faults.run(leader, argv));
-      for (const host of [leader, follower]) await expectAllRecords('orders', host);
-    });
+    it.runIf(generation !== KAFKA_4)(
+      'still reports a deleted segment after a crash of its broker, also once that leads again',
+      async () => {
+        const [leader = NaN, follower = NaN] = await hostsOf('orders');
+        await deleteFirstSegment(leader, 'orders');
+        await expect.poll(() => shell(leader, 'ls kafka-logs/orders-0'), PATIENCE).toContain(`${FIRST_SEGMENT}.lost`);
+        await faults.signal(leader, 'kafka', 'KILL');
+        await fams.run('restart', ...brokerOn(leader), '--allow', 'data-loss');
+        expect((await kcat.consume('orders')).length).toBeLessThan(VALUES.length);
+        const [finding] = await problems('kafka.corruption');
+        expect([finding?.status, finding?.message]).toEqual(['crit', expect.stringContaining('has lost the files')]);
+        for (const { argv, host } of finding?.commands ?? [])
+          await (host === null ? fams.succeed(...argv.slice(1)) : faults.run(leader, argv));
+        for (const host of [leader, follower]) await expectAllRecords('orders', host);
+      },
+    );
 
     it('repairs two brokers that would take over from each other', async () => {
       const hosts = (await hostsOf('orders')).slice(0, 2);

@@ -12,16 +12,25 @@ import { changes, conditional, destroys, on, ops, remedy, restarts } from './rem
 export function incompleteReplicaRemedy(replicas: readonly [IncompleteReplica, ...IncompleteReplica[]], canReplace: boolean): Remedy {
   const [{ host, ...first }] = replicas;
   const sourceless = replicas.filter(({ sources }) => sources.length === 0);
-  if (sourceless.some(({ isOpen }) => isOpen === true))
-    return remedy`No in-sync replica has all of these records on disk, but the broker serves them until it stops. To keep them, run ${conditional(changes('fams-ops backup DIR'))}. To give them up, run ${conditional(destroys('fams-ops restart kafka --limit', host, '--allow', 'data-loss'))}.`;
+  const copied = replicas.filter(({ sources }) => sources.length > 0).map(({ dir }) => dir);
+  const remove = on(host, destroys('rm -r', ...copied));
+  const start = conditional(ops.start('kafka', host));
+  if (sourceless.some(({ isOpen }) => isOpen === true)) {
+    const force = (verb: string): Remedy =>
+      remedy`${conditional(destroys(`fams-ops ${verb} kafka --limit`, host, '--allow', 'data-loss'))}`;
+    const giveUp =
+      copied.length === 0
+        ? force('restart')
+        : remedy`${force('stop')}, then ${conditional(remove)} for the replicas that others have, then ${start}`;
+    return remedy`No in-sync replica has all records of ${formatList(sourceless.map(replicaName), 3)} on disk, but the broker serves them until it stops. To keep them, run ${conditional(changes('fams-ops backup DIR'))}. To give them up, run ${giveUp}.`;
+  }
   if (sourceless.length > 0)
     return remedy`No running replica of ${formatList(sourceless.map(replicaName), 3)} is complete, so delete none. Start the other brokers first. If each replica lacks other records, stop this broker, and copy its missing segment files from a peer.`;
   if (canReplace && replicas.length === 1)
     return remedy`Run ${restarts('fams-ops replace', host, '--replica', replicaName(first))}, which copies an intact replica.`;
   const stop = conditional(restarts('fams-ops stop kafka --limit', host));
-  const remove = on(host, destroys('rm -r', ...replicas.map(({ dir }) => dir)));
   const leaders = [...new Set(replicas.flatMap(({ incompleteLeader }) => incompleteLeader ?? []))];
   if (leaders.length > 0)
     return remedy`The leader on ${formatList(leaders)} is incomplete too, so a new copy would be as well. To let an intact replica lead, run ${stop}, then ${conditional(restarts('fams-ops stop kafka --limit', leaders.join()))}; writes may fail meanwhile. Run ${conditional(remove)}, and delete the incomplete replicas on ${formatList(leaders)} too. Then run ${conditional(changes('fams-ops start'))}.`;
-  return remedy`Other brokers have these records. To copy the replicas from them, run ${stop}, then ${conditional(remove)}, then ${conditional(ops.start('kafka', host))}.`;
+  return remedy`Other brokers have these records. To copy the replicas from them, run ${stop}, then ${conditional(remove)}, then ${start}.`;
 }

@@ -1,7 +1,7 @@
 // Random histories of one partition: segments roll and expire at each replica's own pace, and somebody may delete some.
 // Invariant: exactly the replicas that lack a segment which Kafka would keep are reported. The script runs on real files.
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, openSync, closeSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, openSync, closeSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -132,6 +132,12 @@ describe('a segment that was marked as lost', () => {
     expect(await remedyWith(listingOf(0, 0, `deleted /data/t-0/${segmentName(100)}\n`))).toMatch(/^Other brokers have these records/);
   });
 
+  it('is copied again although another replica of the broker has no source', () => {
+    const replica = { topic: 't', partition: 0, broker: 0, host: 'h0', dir: '/d/t-0', from: 0, to: null, sources: [1], isOpen: true };
+    const { fix } = incompleteReplicaRemedy([replica, { ...replica, topic: 'single', dir: '/d/single-0', sources: [] }], true);
+    expect(fix).toMatch(/all records of single-0 .*backup DIR.*stop kafka.*rm -r \/d\/t-0".*start kafka/);
+  });
+
   it('has no source that is down or lacks other records', async () => {
     const replicas = await found(listingOf(0, 0, lost(100)), listingOf(1, 0, lost(200)), listingOf(2, 0));
     const sourcesWith = (running: number) =>
@@ -144,30 +150,23 @@ describe('a segment that was marked as lost', () => {
 
 describe('first-segments.sh', () => {
   const PROCESS_SCRIPT = fileURLToPath(new URL('../../../../templates/service/process.sh', import.meta.url));
-  const WRITTEN = new Date('2026-01-01');
   const base = mkdtempSync(join(tmpdir(), 'fams-ops-segments-'));
   afterAll(() => rmSync(base, { recursive: true }));
 
   it.skipIf(process.platform !== 'linux')('tells a segment that somebody has deleted from one that Kafka has', () => {
     const dir = join(base, 'logs with space', 't-0');
     for (const path of [dir, join(base, 'run')]) mkdirSync(path, { recursive: true });
-    writeFileSync(join(dir, '..', 'meta.properties'), '');
     writeFileSync(join(dir, 'leader-epoch-checkpoint'), '0\n2\n3 10\n4 25\n');
     const files = [0, 10, 20, 30].map((offset) => openSync(join(dir, segmentName(offset)), 'w'));
     renameSync(join(dir, segmentName(0)), join(dir, `${segmentName(0)}.deleted`));
     rmSync(join(dir, `${segmentName(0)}.deleted`));
-    utimesSync(join(dir, segmentName(20)), WRITTEN, WRITTEN);
     rmSync(join(dir, segmentName(20)));
     const mark = `. "$0"; process ${process.pid}; echo "$pid $start $boot" >"$1.child"; mark_lost_segments "$1"`;
     execFileSync('sh', ['-c', mark, PROCESS_SCRIPT, join(base, 'run', 'kafka')]);
-    expect(statSync(join(dir, segmentName(20)))).toMatchObject({ size: 0, mtime: WRITTEN });
-    // Segment 5 has been replaced with an empty one, and segment 30 has been put back.
-    for (const name of [segmentName(5), ...[5, 30].map((offset) => segmentName(offset).replace('.log', '.lost'))])
-      writeFileSync(join(dir, name), '');
-    writeFileSync(join(dir, segmentName(30)), 'records');
+    for (const offset of [15, 30]) writeFileSync(join(dir, segmentName(offset).replace('.log', '.lost')), '');
     const output = execFileSync('sh', ['-c', loadRemoteScript('first-segments'), 'sh', base, join(dir, '..')], { encoding: 'utf8' });
     for (const file of files) closeSync(file);
-    expect([...parseListing(output)]).toEqual([['t-0', { dir, first: 10, deleted: 20, lost: [5, 20], isTrimmed: false, logStart: 10 }]]);
+    expect([...parseListing(output)]).toEqual([['t-0', { dir, first: 10, deleted: 20, lost: [15, 20], isTrimmed: false, logStart: 10 }]]);
   });
 
   it('names a replica directory that was removed from a stopped broker', () => {
