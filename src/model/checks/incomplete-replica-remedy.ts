@@ -25,7 +25,10 @@ export function incompleteReplicaRemedy(replicas: readonly [IncompleteReplica, .
     return remedy`No in-sync replica has all records of ${formatList(sourceless.map(replicaName), 3)} on disk, but the broker serves them until it stops. To keep them, run ${conditional(changes('fams-ops backup DIR'))}. To give them up, run ${giveUp}.`;
   }
   if (sourceless.length > 0)
-    return remedy`No running replica of ${formatList(sourceless.map(replicaName), 3)} is complete, so delete none. Start the other brokers first. If each replica lacks other records, stop this broker, and copy its missing segment files from a peer.`;
+    return remedy`No in-sync replica of ${formatList(sourceless.map(replicaName), 3)} is running and complete, so delete none. Start any other broker that is stopped. If that does not help, stop this broker, copy the missing segment files from a peer into ${formatList(
+      sourceless.map(({ dir }) => dir),
+      3,
+    )}, and run ${start}.`;
   if (canReplace && replicas.length === 1)
     return remedy`Run ${restarts('fams-ops replace', host, '--replica', replicaName(first))}, which copies an intact replica.`;
   const stop = conditional(restarts('fams-ops stop kafka --limit', host));

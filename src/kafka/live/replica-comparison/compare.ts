@@ -3,7 +3,7 @@
 import { errorReasonOf } from '../../../errors/app-error.js';
 import type { HostName } from '../../../model/cluster.js';
 import { replicaName } from '../../../model/corruption.js';
-import { describeIncomplete, type IncompleteReplica, type ReplicaComparison } from '../../../model/incomplete-replicas.js';
+import type { IncompleteReplica, ReplicaComparison } from '../../../model/incomplete-replicas.js';
 import type { KafkaAdmin } from '../../../model/kafka-admin.js';
 import type { ClusterMetadata, PartitionState } from '../../../model/observed.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
@@ -73,14 +73,11 @@ export async function compareReplicas(
     incompleteAmong(read.listings, segments, sources, metadata),
   ]);
   const failed = read.failures.map(({ host, reason }) => [host, reason] as const);
-  const unjudged = [
-    ...withoutReadablePeer(read, metadata),
-    ...(sources.listOffsets === null ? [] : cutWithoutLeader(read.listings, metadata)),
-  ];
+  const offline = sources.listOffsets === null ? [] : cutWithoutLeader(read.listings, metadata);
   return {
-    incomplete: withIntactSources([...incomplete, ...gaps.incomplete], metadata),
+    incomplete: withIntactSources([...offline, ...incomplete, ...gaps.incomplete], metadata),
     shorter,
-    unread: new Map([...gaps.unread, ...unjudged, ...unread, ...failed]),
+    unread: new Map([...gaps.unread, ...withoutReadablePeer(read, metadata), ...unread, ...failed]),
   };
 }
 
@@ -142,11 +139,11 @@ export function cutReplicas(listings: readonly BrokerListing[]): readonly LateSt
   );
 }
 
-/** Deleting such a replica is no remedy: Kafka may be waiting for it to lead. */
-function cutWithoutLeader(listings: readonly BrokerListing[], metadata: ClusterMetadata): ReplicaComparison['unread'] {
+/** These get no sources, because deleting one is no remedy: Kafka may be waiting for it to lead. */
+function cutWithoutLeader(listings: readonly BrokerListing[], metadata: ClusterMetadata): readonly IncompleteReplica[] {
   const offline = new Set(activePartitions(metadata).flatMap((partition) => (partition.leader < 0 ? replicaName(partition) : [])));
   const cut = offline.size === 0 ? [] : cutReplicas(listings).filter((replica) => offline.has(replicaName(replica)));
-  return new Map(cut.map((replica) => [replica.host, `${describeIncomplete(replica)}, and the partition has no leader to compare with`]));
+  return cut.map((replica) => ({ ...replica, sources: [] }));
 }
 
 export async function compareReplicaFiles(hosts: Hosts): Promise<ReplicaComparison> {
