@@ -7,9 +7,12 @@ it('no remedy stops a working service', () => {
   expect(printed.length).toBeGreaterThan(100);
   // A worker whose host has left the inventory runs tasks that nobody manages.
   // A node at a previous address cannot take part in a rolling restart, and the same remedy starts it again.
+  // An incomplete leader must stop before an intact replica can lead, and the remedy says what that costs.
   expect(
     printed.filter((text) =>
-      /fams-ops (?:stop(?! connect --limit HOST| --limit …", then "fams-ops provision")|destroy|launch --stop)\b/.test(text),
+      /fams-ops (?:stop(?! connect --limit HOST| --limit …", then "fams-ops provision"| kafka --limit …"; writes may fail)|destroy|launch --stop)\b/.test(
+        text,
+      ),
     ),
   ).toEqual([]);
 });
