@@ -87,22 +87,11 @@ export function replicaGuardOf(cluster: ComparedCluster): ReplicaGuard {
     });
   }
 
-  /** @param isRemoved whether a broker loses its replica of the partition, and nothing is copied from it */
-  function lastSourceRisks(isRemoved: (broker: number, name: string) => boolean): readonly Risk[] {
-    const lost = (comparison.shorter ?? []).filter((replica) => replica.sources.every((source) => isRemoved(source, replicaName(replica))));
-    return [...groupBy(lost, replicaName)].map(([name, [{ from, sources }]]) => ({
-      name: 'data-loss',
-      detail: `only ${formatList(sources.map((source) => hosts.get(source) ?? ''))} has the oldest records of ${name}, from offset ${from}`,
-      lasting: true,
-      remedy: 'Keep that replica until its retention has deleted them.',
-    }));
-  }
-
   function risksOfChange(change: BrokerChange): readonly Risk[] {
     const { action, broker, starts, stops } = change;
     const dependents = starts ? [] : dependentsOf(change);
     if (dependents.length > 0) return risksOf(dependents, cluster, lastCopyOf);
-    if (change.deletesData === true) return lastSourceRisks((source) => source === broker || stopped.has(source));
+    if (change.deletesData === true) return lastSourceRisks(cluster, (source) => source === broker || stopped.has(source));
     if (starts && isUnread(broker)) return unreadRisks([broker]);
     const led = stops && leavesOne ? [...states].filter(([, { leader }]) => leader === broker) : [];
     const successors = new Map(led.map(([name, state]) => [name, successorsOf(state, stopped)]));
@@ -130,13 +119,24 @@ export function replicaGuardOf(cluster: ComparedCluster): ReplicaGuard {
     const unseen = kept.length < move.from.length ? kept.filter((broker) => unreachable.has(broker)) : [];
     return [
       ...risksOf(atRisk, cluster, discardedBy),
-      ...(onlyReorders ? [] : lastSourceRisks((source, name) => name === replicaName(move) && !sources.includes(source))),
+      ...(onlyReorders ? [] : lastSourceRisks(cluster, (source, name) => name === replicaName(move) && !sources.includes(source))),
       ...unreadRisks(isCompared ? sources : [...sources, ...isr]),
       ...unseen.map((broker) => uncheckedRisk(hosts.get(broker) ?? '', 'SSH cannot reach the host')),
     ];
   }
 
   return { risksOfChange, risksOfMove };
+}
+
+/** @param isRemoved whether a broker loses its replica of the partition, and nothing is copied from it */
+function lastSourceRisks({ comparison, hosts }: ComparedCluster, isRemoved: (broker: number, name: string) => boolean): readonly Risk[] {
+  const lost = (comparison.shorter ?? []).filter((replica) => replica.sources.every((source) => isRemoved(source, replicaName(replica))));
+  return [...groupBy(lost, replicaName)].map(([name, [{ from, sources }]]) => ({
+    name: 'data-loss',
+    detail: `only ${formatList(sources.map((source) => hosts.get(source) ?? ''))} has the oldest records of ${name}, from offset ${from}`,
+    lasting: true,
+    remedy: 'Keep that replica until its retention has deleted them.',
+  }));
 }
 
 /** Kafka elects the first in-sync replica of the assignment, and the next one if that broker stops too. */

@@ -27,7 +27,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/applications-files': 300,
   'cluster/hot-list-site': 900,
   'cluster/hot-list-titles': 700,
-  'cluster/incidents-guards': 600,
+  'cluster/incidents-guards': 1200,
   'cluster/applications-programs': 600,
   'cluster/verify-old-inventory': 300,
   'cluster/applications-projects': 300,

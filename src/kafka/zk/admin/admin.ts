@@ -24,7 +24,7 @@ import { readZkClusterIds, readZkLeaderEpochs, kafka08RecordLog } from './record
 import { fetchRecords, readStartOrEndOffsets, readOffsetBoundsAtTime } from './records.js';
 import { alterTopicZnodes, markTopicForDeletion, createTopicZnodes } from './topic-znodes.js';
 import { sumOf } from '../../../util/collections.js';
-import { notificationWaiterOf } from './config-notifications.js';
+import { alterOneAtATime } from './config-notifications.js';
 import { compareZkReplicas } from './replica-comparison.js';
 
 const REQUEST_TIMEOUT_MS = 6000;
@@ -48,18 +48,11 @@ export const zkAdminFactory: KafkaAdminFactory = (resolved, live, deadlineMs = R
       inSession((client, chroot) =>
         collectErrors(planAssignments(topics, metadata, racks), ({ topic, room }) => createTopicZnodes(client, chroot, topic, room)),
       ),
-    alterTopics: async (changes, metadata) => {
+    alterTopics: (changes, metadata) => {
       const available = { brokers: [...registeredBrokerIds(metadata)], racks };
-      const waitUntilProcessed = notificationWaiterOf(context, metadata);
-      const errors: (Error | null)[] = [];
-      for (const { name, change } of changes) {
-        const alter = (client: ZooKeeperClient, chroot: string): Promise<number | null | Error> =>
-          alterTopicZnodes(client, chroot, name, change, available).catch(toAppError);
-        const result = await inSession(alter);
-        errors.push(result instanceof Error ? result : null);
-        if (typeof result === 'number' && errors.length < changes.length) await waitUntilProcessed(name, result);
-      }
-      return errors;
+      return alterOneAtATime(changes, context, metadata, ({ name, change }) =>
+        inSession((client, chroot) => alterTopicZnodes(client, chroot, name, change, available).catch(toAppError)),
+      );
     },
     nodeConfig: (broker, facts) => Promise.resolve().then(() => parseZkBrokerConfig(requireDeployedProperties(broker, facts))),
     // A Kafka 0.8 broker exits when a log directory fails.
