@@ -16,19 +16,15 @@ export function incompleteReplicaRemedy(replicas: readonly [IncompleteReplica, .
   const remove = on(host, destroys('rm -r', ...copied));
   const start = conditional(ops.start('kafka', host));
   if (sourceless.some(({ isOpen }) => isOpen === true)) {
-    const force = (verb: string): Remedy =>
-      remedy`${conditional(destroys(`fams-ops ${verb} kafka --limit`, host, '--allow', 'data-loss'))}`;
     const giveUp =
       copied.length === 0
-        ? force('restart')
-        : remedy`${force('stop')}, then ${conditional(remove)} for the replicas that others have, then ${start}`;
+        ? conditional(destroys('fams-ops restart kafka --limit', host, '--allow', 'data-loss'))
+        : remedy`${conditional(destroys('fams-ops stop kafka --limit', host, '--allow', 'data-loss'))}, then ${conditional(remove)} for the replicas that others have, then ${start}`;
     return remedy`No in-sync replica has all records of ${formatList(sourceless.map(replicaName), 3)} on disk, but the broker serves them until it stops. To keep them, run ${conditional(changes('fams-ops backup DIR'))}. To give them up, run ${giveUp}.`;
   }
+  const sourcelessDirs = sourceless.map(({ dir }) => dir);
   if (sourceless.length > 0)
-    return remedy`No in-sync replica of ${formatList(sourceless.map(replicaName), 3)} is running and complete, so delete none. Start any other broker that is stopped. If that does not help, stop this broker, copy the missing segment files from a peer into ${formatList(
-      sourceless.map(({ dir }) => dir),
-      3,
-    )}, and run ${start}.`;
+    return remedy`No in-sync replica of ${formatList(sourceless.map(replicaName), 3)} is running and complete, so delete none. Start any other broker that is stopped. If that does not help, stop this broker, copy the missing segment files from a peer into ${formatList(sourcelessDirs, 3)}, and run ${start}.`;
   if (canReplace && replicas.length === 1)
     return remedy`Run ${restarts('fams-ops replace', host, '--replica', replicaName(first))}, which copies an intact replica.`;
   const stop = conditional(restarts('fams-ops stop kafka --limit', host));

@@ -8,9 +8,7 @@ import { indexByName, registeredBrokerIds } from '../../../model/queries/topics.
 import type { PlacedInstance } from '../../../model/resolved.js';
 import { systemClock } from '../../../util/clock.js';
 import { poll } from '../../../util/poll.js';
-import type { BrokerRequestContext } from '../../live/broker-connection.js';
-
-type Hosts = Pick<BrokerRequestContext, 'resolved' | 'live'>;
+import type { Hosts } from '../../live/replica-comparison/listing.js';
 
 const PROCESSED_MS = 5000;
 const POLL_MS = 50;
