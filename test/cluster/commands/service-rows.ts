@@ -94,7 +94,8 @@ export const SERVICE_ROWS: readonly Row[] = [
       expect(changed.map((service) => service.split(' ').slice(0, 3).join(' '))).toEqual(
         [generation.software.voter, 'kafka'].map((component) => `${bed.address(3)} ${component} running`),
       );
-      expect(await cluster.shell(3, `grep -F 'shut down completed' ${BASE}/log/kafka.log`)).toMatch(/(Kafka|Broker)Server/);
+      const shutdowns = await cluster.shell(3, `grep -F 'shut down completed' ${BASE}/log/kafka.log`);
+      expect(shutdowns.join()).toMatch(/(Kafka|Broker)Server/);
     },
   },
   {
