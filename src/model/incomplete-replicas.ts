@@ -25,6 +25,8 @@ export interface ReplicaComparison {
   readonly incomplete: readonly IncompleteReplica[];
   /** The replicas that lack records which the retention covers now, but may not always have. They may lead, but not be all that is left. */
   readonly shorter?: readonly IncompleteReplica[];
+  /** The replicas that have lost a segment whose records no other replica has either. Nothing is left to protect. */
+  readonly irrecoverable?: readonly IncompleteReplica[];
   /** The reachable hosts whose replicas could not be compared, with the reason. */
   readonly unread: ReadonlyMap<HostName, string>;
 }

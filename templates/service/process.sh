@@ -1,4 +1,4 @@
-# Process tracking, pid file locks and the fingerprint of a service's files. Sourced by supervise.sh, service.sh, marks.sh and cds.sh.
+# Process tracking, pid file locks and the fingerprint of a service's files. Sourced by the other scripts of this directory.
 
 read -r boot </proc/sys/kernel/random/boot_id
 # The second line of a supervisor's pid file; provision replaces a supervisor that has another. facts-services.sh has the same value.
@@ -22,9 +22,10 @@ lives() {
   [ "$owner_boot" = "$boot" ] && process "$owner" && [ "$start" = "$owner_start" ] && [ "$state" != Z ] && [ "$state" != X ]
 }
 
-# end_marks, end_cds: stop the service's offset sampler (marks.sh) and its dump of a CDS archive (cds.sh).
+# end_marks, end_cds, end_demote: stop the scripts of those names, which run beside the service.
 end_marks() { end_process "$run.marks.pid"; }
 end_cds() { end_process "$run.cds.pid"; }
+end_demote() { end_process "$run.demote.pid"; }
 
 # end_process FILE: a process that is stuck on a failed disk cannot be killed, so this gives up after five seconds.
 end_process() {

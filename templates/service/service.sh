@@ -263,6 +263,7 @@ stop() {
   if [ -z "$supervisor$service" ]; then
     end_marks
     end_cds
+    end_demote
     # A killed launcher may have left the program of an application behind.
     [ ! -e "$run.program" ] || sh "$base/bin/program.sh" sweep "$run" 5 >&2 || exit 3
     # Clear any earlier failure: the service is now stopped on purpose.

@@ -70,10 +70,18 @@ note_marks() {
   fi
 }
 
+# demote_incomplete: keeps a Kafka 4 broker from leading the partitions whose segments somebody has deleted.
+demote_incomplete() {
+  [ -e "$base/bin/$component.demote" ] || return 0
+  end_demote
+  sh "$base/bin/demote.sh" "$base" </dev/null >>"$out" 2>&1
+}
+
 launch() {
   note_marks
   save_watermarks
   [ ! -f "$out" ] || [ "$(wc -c <"$out")" -le "$max_out" ] || mv -f "$out" "$out.1"
+  demote_incomplete
   sum=$(fingerprint)
   sum=${sum%% *}
   put fingerprint "$sum"
@@ -285,6 +293,7 @@ finish() {
 leave() {
   end_marks
   end_cds
+  end_demote
   lives "$run.child" || rm -f "$run.child"
   rm -f "$run.pid" "$run.retry" "$run.waits" "$run.failing"
   exit "$1"

@@ -1,6 +1,7 @@
 import type { Finding } from '../../model/check.js';
 import {
   attributeToHostOutage,
+  changes,
   check,
   CLUSTER_FINDING_TARGET,
   conditional,
@@ -13,7 +14,7 @@ import {
   unknown,
   warn,
 } from '../../model/checks/check.js';
-import { isCorrupt, isIntact } from '../../model/corruption.js';
+import { isCorrupt, isIntact, replicaName } from '../../model/corruption.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { runningBrokerId } from '../../model/queries/instances.js';
@@ -54,13 +55,14 @@ export const kafkaCorruption = check({
     'fetch or a consumer group has stalled, and checks the CRCs. Damage that nobody has tried to read is not found. A corrupt replica ' +
     'is critical until it is replaced or its segment is deleted. Only warns if no replica is intact and all groups are past the ' +
     'damage, or if a repair is unfinished. Also critical for a replica from which somebody has deleted segments: as the leader, it ' +
-    'would hide their records, and on Kafka 4 make its followers delete them.',
+    'would hide their records, and on Kafka 4 make its followers delete them. Warns once no replica has those records.',
   judge: ({ metadata, logs, corruption, comparison }, resolved, placed) => {
     const findings = [
       ...incompleteReplicas(comparison, canReadReplicas(resolved), metadata),
       ...corruption.partitions.map((damage) => judgePartition(damage, corruption.groups ?? [])),
       ...unloadablePartitions(corruption),
       ...placed.flatMap((broker) => unfinishedRepairs(broker, logs.get(broker.instance.host.name)?.kept ?? [], metadata)),
+      ...irrecoverableSegments(comparison),
       ...(corruption.groups === null ? [unknown(CLUSTER_FINDING_TARGET, UNREAD_GROUPS, 'See the kafka.lag check.')] : []),
     ];
     if (findings.length === 0) return [ok(CLUSTER_FINDING_TARGET, 0, 'no corrupt replica has been encountered')];
@@ -81,6 +83,20 @@ function incompleteReplicas({ incomplete, unread }: ReplicaComparison, canReplac
     }),
     ...[...unread].map(([host, reason]) => unknown(host, `could not compare its replicas: ${reason}`, 'Try again in a minute.')),
   ];
+}
+
+function irrecoverableSegments({ irrecoverable = [] }: ReplicaComparison): readonly Finding[] {
+  return [...groupBy(irrecoverable, ({ host }) => host)].map(([host, own]) => {
+    const segments = own.map((replica) => `${replicaName(replica)} from offset ${replica.from}`);
+    const restore = conditional(changes('fams-ops restore DIR --topics', own[0].topic, '--as', `${own[0].topic}-restored`));
+    const dismiss = conditional(on(host, changes('find', ...own.map(({ dir }) => dir), '-name', '*.lost', '-delete')));
+    return warn(
+      host,
+      own.length,
+      `somebody has deleted segments of ${formatList(segments, 3)}, and no replica has those records any more`,
+      remedy`If you need them, restore each topic from an earlier backup, as in ${restore}. To accept the loss, run ${dismiss}.`,
+    );
+  });
 }
 
 function judgePartition(damage: PartitionDamage, groups: NonNullable<CorruptionEvidence['groups']>): Finding {

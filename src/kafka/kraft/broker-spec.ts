@@ -6,7 +6,7 @@ import { instanceDirsOf, portOf, KAFKA_COMPONENT, memoizePerCluster } from '../.
 import { fillTemplate, readTemplate } from '../../service-files/formats/templates.js';
 import { createNodeIdListReader } from '../../service-files/formats/roster.js';
 import { tmpDirFlag, consoleToolJvmFlags } from '../../service-files/jvm.js';
-import { hostDirsOf, type HostDirs } from '../../service-files/paths.js';
+import { hostDirsOf, planBundleInstall, type HostDirs } from '../../service-files/paths.js';
 import { kafkaDistributionDirs } from '../distribution.js';
 import { NEWEST_RELEASE_CONFIG_KEYS } from './config/keys.js';
 import { listenerCertificateFiles, listenerKeystoreConfigs } from './security/listener-certificate.js';
@@ -18,7 +18,7 @@ import {
   INTERNAL_LISTENER,
   PLAINTEXT_LISTENER,
 } from './config/listeners.js';
-import { nodeDataDir, kraftNodeLayout } from './node-layout.js';
+import { classPathOf, nodeDataDir, kraftNodeLayout } from './node-layout.js';
 import { renderNodeProperties, renderNodeIdList } from './config/node-properties.js';
 import { kraftConfigReader } from './config/deployed-config.js';
 import { hasCertificateUsers } from '../../model/queries/users.js';
@@ -68,7 +68,11 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
     })),
     connectsTo: ['controller', 'kafka'],
     dataDirs,
-    files: [{ path: `${places.conf}/brokers.properties`, text: roster(resolved), mode: 0o644 }, toolsEnvFile(instance, places)],
+    files: [
+      { path: `${places.conf}/brokers.properties`, text: roster(resolved), mode: 0o644 },
+      toolsEnvFile(instance, places),
+      ...demotionFiles(instance, places, resolved),
+    ],
     ...(hasCertificateUsers(resolved.cluster) && {
       truststore: { path: clientTruststorePath(places), text: clientTruststoreText(resolved.trust?.clients), mode: 0o644 },
     }),
@@ -80,6 +84,12 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
 /** Ignores the metadata log, which is a broker's only directory if the broker started before the controllers. */
 const holdsPartitions = (entries: readonly string[]): boolean =>
   entries.some((name) => /.-\d+$/.test(name) && name !== '__cluster_metadata-0' && !name.startsWith('.fams-ops.json.'));
+
+/** The script, then its class path: the supervisor runs the script as soon as that file exists. */
+const demotionFiles = (instance: Instance, { bin }: HostDirs, resolved: ResolvedInstances): readonly PlannedFile[] => [
+  { path: `${bin}/demote.sh`, text: readTemplate('service/demote.sh'), mode: 0o755 },
+  { path: `${bin}/kafka.demote`, text: `${classPathOf(planBundleInstall('kafka', instance, resolved))}\n`, mode: 0o644 },
+];
 
 /** Environment for operators who run Kafka's own command-line tools on the host. */
 const toolsEnvFile = ({ java }: Instance, places: HostDirs): PlannedFile => ({

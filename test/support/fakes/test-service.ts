@@ -59,7 +59,7 @@ export class TestService {
   }
 
   /** The pid in that file; undefined if the process is not alive. */
-  pid(name: 'child' | 'pid' | 'marks.pid' | 'cds.pid'): number | undefined {
+  pid(name: 'child' | 'pid' | 'marks.pid' | 'cds.pid' | 'demote.pid'): number | undefined {
     let text: string;
     try {
       text = this.text(name);

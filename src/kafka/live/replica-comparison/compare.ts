@@ -11,7 +11,7 @@ import { KAFKA_COMPONENT, placedInstancesOf, runningBrokerId } from '../../../mo
 import { activePartitions, registeredBrokerIds } from '../../../model/queries/topics.js';
 import { groupBy } from '../../../util/collections.js';
 import { findGaps, type GapSources, type SegmentListings } from './gaps.js';
-import { listSegments, readBrokerListing, type BrokerListing, type Hosts } from './listing.js';
+import { listSegments, readBrokerListing, type BrokerListing, type Hosts, type ReplicaListing } from './listing.js';
 
 type Partition = PartitionId & PartitionState;
 
@@ -77,6 +77,7 @@ export async function compareReplicas(
   return {
     incomplete: withIntactSources([...offline, ...incomplete, ...gaps.incomplete], metadata),
     shorter,
+    irrecoverable: irrecoverableAmong(read.listings, metadata),
     unread: new Map([...gaps.unread, ...withoutReadablePeer(read, metadata), ...unread, ...failed]),
   };
 }
@@ -208,13 +209,27 @@ function sourcesOf(partition: Partition, replicas: ReturnType<typeof replicasOf>
   return replicas.filter(({ broker, first, deleted }) => partition.isr.includes(broker) && deleted === null && (first ?? Infinity) < below);
 }
 
+const isOnDisk = (offset: number, replicas: readonly ReplicaListing[]): boolean =>
+  replicas.some(({ first, deleted, lost = [] }) => (first ?? Infinity) <= offset && deleted !== offset && !lost.includes(offset));
+
+/** Judges only partitions whose replicas were all listed, and none of which still serves a deleted segment. */
+export function irrecoverableAmong(listings: readonly BrokerListing[], metadata: ClusterMetadata): readonly IncompleteReplica[] {
+  return activePartitions(metadata).flatMap((partition) => {
+    const replicas = replicasOf(partition, listings);
+    if (replicas.length < partition.replicas.length || replicas.some(({ deleted }) => deleted !== null)) return [];
+    return replicas.flatMap(({ broker, host, dir, lost = [] }) => {
+      const [from] = lost;
+      if (from === undefined || lost.some((offset) => isOnDisk(offset, replicas))) return [];
+      return [{ topic: partition.topic, partition: partition.partition, broker, host, dir, from, to: null, sources: [] }];
+    });
+  });
+}
+
 function deletedWhileOpen(partition: Partition, listings: readonly BrokerListing[]): readonly IncompleteReplica[] {
   const replicas = replicasOf(partition, listings);
-  // Once the broker has closed a deleted segment, there is something to save only while a peer has those offsets.
-  const isOnPeer = (offset: number): boolean =>
-    replicas.some(({ first, deleted, lost = [] }) => (first ?? Infinity) <= offset && deleted !== offset && !lost.includes(offset));
   return replicas.flatMap(({ broker, host, dir, deleted, lost = [] }) => {
-    const from = deleted ?? lost.find(isOnPeer);
+    // Once the broker has closed a deleted segment, there is something to save only while a peer has those offsets.
+    const from = deleted ?? lost.find((offset) => isOnDisk(offset, replicas));
     if (from === undefined) return [];
     const sources = sourcesOf(partition, replicas, from + 1).flatMap((source) => (source.broker === broker ? [] : source.broker));
     return [

@@ -28,7 +28,7 @@ export interface ReplicaListing {
   readonly logStart: number | null;
   /** The base offset of the oldest segment that only the running broker still has open. */
   readonly deleted: number | null;
-  /** The base offsets of the segments that only the broker had open when it was stopped, oldest first. */
+  /** The base offsets of the deleted segments that the host has marked, oldest first. */
   readonly lost?: readonly number[];
   /** The recovery point of a replica whose whole directory is gone from a stopped broker. */
   readonly removedTo?: number;

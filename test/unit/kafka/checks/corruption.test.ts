@@ -27,10 +27,11 @@ interface Given extends Partial<UncleanablePartitions & Pick<BrokerDamageLog, 'k
   readonly states?: readonly ('intact' | 'corrupt' | 'down')[];
   readonly committed?: number;
   readonly incomplete?: readonly IncompleteReplica[];
+  readonly irrecoverable?: readonly IncompleteReplica[];
   readonly unread?: readonly string[];
 }
 
-function problems({ states = [], committed = 10, kept = [], uncleanable = [], incomplete = [], unread = [] }: Given) {
+function problems({ states = [], committed = 10, kept = [], uncleanable = [], incomplete = [], irrecoverable = [], unread = [] }: Given) {
   const replicas = states.map((state, broker) => ({
     broker,
     host: HOSTS[broker] ?? '',
@@ -46,7 +47,10 @@ function problems({ states = [], committed = 10, kept = [], uncleanable = [], in
       corruptionSource,
       read({ partitions: states.length === 0 ? [] : [{ partition, replicas }], reports: new Map(), groups }),
     ),
-    clusterEvidenceEntry(replicaComparisonSource, read({ incomplete, unread: new Map(unread.map((host) => [host, 'no answer'])) })),
+    clusterEvidenceEntry(
+      replicaComparisonSource,
+      read({ incomplete, irrecoverable, unread: new Map(unread.map((host) => [host, 'no answer'])) }),
+    ),
     perHostEvidenceEntry(damageLogSource, each({ reports: [], truncations: [], kept, position: null, isRecordStale: false })),
     perHostEvidenceEntry(logCleanerSource, each({ uncleanable })),
   ]);
@@ -65,6 +69,7 @@ it.each<[string, Given, readonly string[]]>([
     { incomplete: [INCOMPLETE] },
     ['crit', 'fams-ops stop kafka --limit a', 'rm -r /logs/t-0', 'fams-ops start kafka --limit a'],
   ],
+  ['deleted segments that no replica has', { irrecoverable: [INCOMPLETE] }, ['warn', RESTORE, "find /logs/t-0 -name '*.lost' -delete"]],
   ['replicas that could not be listed', { unread: ['a'] }, ['unknown']],
   ['one corrupt replica', { states: ['corrupt', 'intact'] }, ['crit', REPLACE]],
   ['a suspect replica that is down', { states: ['down', 'intact'] }, ['unknown', 'fams-ops start kafka --limit a']],

@@ -10,6 +10,7 @@ import { loadRemoteScript } from '../../../../src/hosts/session/scripts.js';
 import {
   cutReplicas,
   incompleteAmong,
+  irrecoverableAmong,
   unexplainedLateStarts,
   withIntactSources,
   withoutReadablePeer,
@@ -121,6 +122,14 @@ describe('a segment that was marked as lost', () => {
     const own = listingOf(0, 0, lost(100));
     expect(await found(own, listingOf(1, 0))).toMatchObject([{ broker: 0, from: 100, sources: [1], isOpen: false }]);
     expect([await found(own), await found(own, listingOf(1, 200)), await found(own, listingOf(1, 0, lost(100)))]).toEqual([[], [], []]);
+  });
+
+  it('is irrecoverable once every replica is known to lack it', () => {
+    const brokersOf = (...peers: readonly BrokerListing[]): readonly number[] =>
+      irrecoverableAmong([listingOf(0, 200, lost(100)), ...peers], metadataWith({})).map(({ broker }) => broker);
+    const [late, open] = [listingOf(1, 200), listingOf(2, 200, `deleted /data/t-0/${segmentName(100)}\n`)];
+    expect(brokersOf(late, listingOf(2, 0, lost(100)))).toEqual([0, 2]);
+    expect([brokersOf(late), brokersOf(late, listingOf(2, 0)), brokersOf(late, open)]).toEqual([[], [], []]);
   });
 
   it('is not copied again from a leader that has lost records too', async () => {
