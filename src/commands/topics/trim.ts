@@ -20,7 +20,7 @@ export default class TopicsTrim extends BaseCommand<typeof TopicsTrim, TopicTrim
   protected override show({ topic, actions }: TopicTrimResult): string {
     const retention = `lower the retention of ${topic} in the inventory and run "fams-ops provision".`;
     return actions.length === 0
-      ? `No disk is full, so nothing was deleted. To keep fewer records, ${retention}`
+      ? `Nothing was deleted, because every broker still has room to run. To free space, ${retention}`
       : `Trimmed topic ${topic}. To keep the disks from filling up again, ${retention}`;
   }
 }
