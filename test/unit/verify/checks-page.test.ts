@@ -1,4 +1,4 @@
-// Generates docs/checks.md from the check definitions. Update it with `npx vitest run --project unit -u`.
+// Generates docs/checks.md from the check definitions. Update it with `npx vitest run checks-page -u`.
 import { fileURLToPath } from 'node:url';
 import { format, resolveConfig } from 'prettier';
 import { expect, it } from 'vitest';
