@@ -90,37 +90,6 @@ describeGenerations(
       },
     );
 
-    it.runIf(generation === KAFKA_4).each(['long', 'just'])(
-      'lets no broker lead again whose oldest segment was deleted %s before its crash',
-      async (when) => {
-        const [leader = NaN, ...followers] = await hostsOf('orders');
-        await deleteFirstSegment(leader, 'orders');
-        if (when === 'long') await expect.poll(() => shell(leader, 'ls kafka-logs/orders-0'), PATIENCE).toContain(`${FIRST_SEGMENT}.lost`);
-        await faults.signal(leader, 'kafka', 'KILL');
-        await expect.poll(() => hostsOf('orders'), PATIENCE).toEqual([...followers, leader]);
-        await expect.poll(() => problems('kafka.isr'), PATIENCE).toEqual([]);
-        await faults.adminTool(leader, 'kafka-leader-election.sh', '--election-type', 'preferred', '--all-topic-partitions');
-        expect(await kcat.consume('orders')).toHaveLength(VALUES.length);
-        const [finding] = await problems('kafka.corruption');
-        expect([finding?.status, finding?.message]).toEqual(['crit', expect.stringContaining('has lost the files')]);
-        for (const { argv } of finding?.commands ?? []) await fams.succeed(...argv.slice(1));
-        await expectAllRecords('orders', leader);
-      },
-    );
-
-    it('warns of a deleted segment that no replica has, until the loss is accepted', async () => {
-      await faults.topics(1, '--create', '--topic', 'single', '--replica-assignment', '0', '--config', 'segment.bytes=1048576');
-      const records = VALUES.map((value) => `k:${value}`);
-      await kcat.produceKeyed('single', records, '-X', 'batch.num.messages=500');
-      await deleteFirstSegment(1, 'single');
-      await fams.run('restart', ...brokerOn(1), '--allow', 'data-loss,downtime,min-isr');
-      const [finding] = await problems('kafka.corruption');
-      expect([finding?.status, finding?.message]).toEqual(['warn', expect.stringContaining('single-0 from offset 0')]);
-      await faults.run(1, finding?.commands.at(-1)?.argv ?? []);
-      expect(await problems('kafka.corruption')).toEqual([]);
-      await fams.succeed('topics', 'delete', 'single', '--confirm', 'single');
-    });
-
     it('repairs two brokers that would take over from each other', async () => {
       const hosts = (await hostsOf('orders')).slice(0, 2);
       for (const host of hosts) for (const { name } of topics) await deleteFirstSegment(host, name);

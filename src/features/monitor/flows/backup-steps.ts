@@ -4,7 +4,7 @@ import { setPriority } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { backup } from '../../backup/flows/backup.js';
 import { withDirectoryLock } from '../../backup/flows/backup/directory-lock.js';
-import { lostRecordLines } from '../../backup/flows/backup/summary.js';
+import { IncompleteBackupError, lostRecordLines } from '../../backup/flows/backup/summary.js';
 import { backupWriteError, listDirectory, withDiskReserve } from '../../backup/live/files.js';
 import { BACKUP_FEATURES } from '../../../registry/flows.js';
 import type { FlowOptions } from '../../../run/options.js';
@@ -13,7 +13,6 @@ import { DAY_MS } from '../../../util/units.js';
 import { Restic } from '../live/restic.js';
 import type { Step } from '../live/steps.js';
 import { AppError } from '../../../errors/app-error.js';
-import { IncompleteBackupError } from '../../backup/flows/backup/run-backup.js';
 import { openBackup } from '../../backup/live/directory.js';
 
 const MAX_DEFAULT_RESERVE = 10e9;

@@ -7,6 +7,7 @@ import { listSegments, readSegment, SEGMENT_BYTES, SegmentWriter, withSegment, t
 import type { PartitionId } from '../../../../model/plan/replicas.js';
 import type { SubstituteTimes } from '../../../../model/record-log.js';
 import { compareTail, knownEndOf, type KnownEnd } from './continuity.js';
+import { requireNoHiddenRecords, type HiddenRecords } from './hidden-records.js';
 import { PartitionLog, type FetchedRange, type LogAccess } from './partition-log.js';
 import type { PartitionBounds } from '../../model/source-topic.js';
 
@@ -25,6 +26,7 @@ export interface PartitionJob extends PartitionId, PartitionBounds {
 
 export interface CopyContext extends LogAccess {
   readonly substituteTimes: (partition: PartitionId) => Promise<SubstituteTimes>;
+  readonly hidden: HiddenRecords;
   readonly now: number;
   readonly progress: (offsets: number, bytes: number) => void;
 }
@@ -81,6 +83,7 @@ export class PartitionCopier {
     const { job, log } = this;
     // After a return to a cold copy, leader epochs repeat, so only the brokers' start times show that the log is unchanged.
     if (this.position === job.end && this.saved.leadership === job.leadership && this.context.source.brokerStarts !== '') return;
+    requireNoHiddenRecords(this.context.hidden, job, this.position);
     const first = job.first ?? (await log.offset('first'));
     await this.adoptSegments(first);
     // After a leader change, Kafka 0.8 reports a lower end offset for a moment.

@@ -9,18 +9,19 @@ import { rebuildCopies, REBUILT_MANIFEST } from '../../live/rebuild.js';
 import { isVerified, restoreIdOf, type RestoreRecords } from '../../model/restore-record.js';
 import { isSelected, matchesAnyPattern, type TopicSelection } from '../../../../model/queries/topic-patterns.js';
 import { isRepartitionTopic } from '../../../../model/queries/topics.js';
-import { AppError, errorMessageOf } from '../../../../errors/app-error.js';
+import { errorMessageOf } from '../../../../errors/app-error.js';
 import { formatList } from '../../../../util/text.js';
 import type { FlowOptions } from '../../../../run/options.js';
 import { withProgressMessage } from '../../../../run/phase.js';
 import { couldNotRead, readGroups, readSourceState, restoreInto, isBackedUp, type SourceState } from './cluster-state.js';
 import { copyPartitions } from './copy-order.js';
 import { reviewGaps } from './gaps.js';
+import { NO_HIDDEN_RECORDS } from './hidden-records.js';
 import type { LogAccess } from './partition-log.js';
 import { setAsideDamagedFiles } from './repair.js';
 import { requireMajority } from '../restore-record-store.js';
 import { readLeaderships, substituteTimesOf, type BackupSource } from './source.js';
-import { lostRecordLines, summarizeBackup, type BackupResult } from './summary.js';
+import { IncompleteBackupError, summarizeBackup, type BackupResult } from './summary.js';
 import {
   finishTopic,
   discardTopic,
@@ -75,7 +76,7 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   const applications = await saveApplications(source.checkpoints ?? [], { ...request, isCheckDue }, now, flow);
   // Both can take hours.
   if ((isCheckDue && previous !== null) || applications.outcomes.size > 0) ids = await source.log.ids();
-  const readRestores = await restoreReader(source, dir);
+  const [readRestores, hidden = NO_HIDDEN_RECORDS] = await Promise.all([restoreReader(source, dir), source.findHiddenRecords?.()]);
   const feature = await (source.participant ?? NO_BACKUP_PARTICIPANT).read(now, flow.signal);
   const state = await withProgressMessage(flow.sink, 'Reading topics and groups', () =>
     readSourceState(source, ids, feature.select(request, ids.topics), previous, readRestores),
@@ -85,11 +86,11 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   if (isCheckDue && previous === null) await setAsideDamagedFiles(dir, before, flow);
   const unsaved = await source.findUnsavedCheckpoints?.().catch((error: unknown) => [couldNotRead('the ACLs', errorMessageOf(error))]);
   const missing = [...(unsaved ?? []), ...feature.unread.map((one) => couldNotRead(...one)), ...applications.missing, ...state.missing];
-  const report: Report = { failures: [], missing, notes: [...applications.notes] };
+  const report: Report = { failures: [], missing, notes: [...applications.notes, ...hidden.notes] };
   if (hasLostDetails) report.missing.push(REBUILT_MANIFEST);
   else if (previous === null && before.length > 0) report.notes.push(CONTINUED_WITHOUT_MANIFEST);
-  const [cutoff, { clockOffsetMs }] = [pruningCutoff(keepMs, now, source, report), source];
-  const context = { ...flow, source, dir, now, cutoff, clockOffsetMs, backupId: identity.id, previousAt: previous?.at ?? 0, readRestores };
+  const [cutoff, previousAt, { clockOffsetMs }] = [pruningCutoff(keepMs, now, source, report), previous?.at ?? 0, source];
+  const context = { ...flow, source, dir, now, cutoff, clockOffsetMs, backupId: identity.id, previousAt, readRestores, hidden };
   const { copies, additions, restores } = await backUpTopics(state, before, context, report);
   const pruned = await prune(copies, { ...state, restores: restoresInProgress(state, restores) }, request, context, report);
   report.notes.push(...deletionNotes(before, pruned.copies, state));
@@ -152,18 +153,6 @@ function deletionNotes(before: readonly TopicCopy[], after: readonly TopicCopy[]
       ? [`Topic ${topic} was deleted from the cluster. Its records stay in the backup, unless --keep prunes them.`]
       : [];
   });
-}
-
-export class IncompleteBackupError extends AppError {
-  /** What was saved and committed. */
-  readonly result: BackupResult;
-
-  constructor(failures: readonly string[], problems: readonly string[], result: BackupResult) {
-    super('NOT_READY', [`The backup is incomplete. ${formatList(failures, 3)}`, ...problems, ...lostRecordLines(result)].join(' '), {
-      todo: ['The other partitions are saved. Run the same command again. If it fails again, "fams-ops verify" shows the cause.'],
-    });
-    this.result = result;
-  }
 }
 
 type RunContext = Omit<TopicContext, 'retrier' | 'substituteTimes' | 'recentTimes' | 'progress'> &

@@ -19,6 +19,7 @@ import { readRestoreRecords, type RestoreRecordsRead } from '../restore-record-s
 import { DATA_REQUEST_MS } from '../../../../run/transfer.js';
 import type { BackupFeatures, BackupParticipant, CheckpointSource } from '../participants.js';
 import { featureResourcesOf } from '../../../../model/feature-resources.js';
+import { findHiddenRecords, type HiddenRecords } from './hidden-records.js';
 
 export interface BackupSource extends ReadOnlyCluster {
   readonly name: string;
@@ -39,6 +40,7 @@ export interface BackupSource extends ReadOnlyCluster {
   /** Absent if fams-ops does not manage the cluster. */
   readonly checkpoints?: readonly CheckpointSource[];
   readonly findUnsavedCheckpoints?: () => Promise<readonly string[]>;
+  readonly findHiddenRecords?: () => Promise<HiddenRecords>;
   readonly hotList: () => Promise<{ readonly topic: string; readonly snapshot: Buffer } | null>;
 }
 
@@ -47,7 +49,7 @@ export function inventorySource(
   features: BackupFeatures,
 ): BackupSource {
   const admin = createAdmin(resolved, live, DATA_REQUEST_MS, metadata);
-  const { users } = admin;
+  const { users, compareReplicas } = admin;
   const isLegacy = !kafkaGenerationOf(cluster.software.kafka.version).supports.headersAndTimestamps;
   return {
     ...admin,
@@ -57,6 +59,7 @@ export function inventorySource(
     participant: features.backupParticipantOf(resolved, live),
     checkpoints: features.checkpointSourcesOf({ resolved, facts, live }),
     findUnsavedCheckpoints: () => features.findUnsavedCheckpoints(resolved, admin),
+    ...(compareReplicas && { findHiddenRecords: () => findHiddenRecords(compareReplicas(metadata), metadata) }),
     readAccess:
       users &&
       (async () => ({

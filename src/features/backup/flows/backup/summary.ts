@@ -3,7 +3,8 @@ import { copiesByTopic, usableCopy } from '../../model/copies.js';
 import type { Backup } from '../../live/directory.js';
 import { sumOver, type TopicCopy } from '../../model/manifest.js';
 import type { TimeRange } from '../../live/partition-reader.js';
-import { pluralize } from '../../../../util/text.js';
+import { AppError } from '../../../../errors/app-error.js';
+import { formatList, pluralize } from '../../../../util/text.js';
 import type { TopicAdditions } from '../../plan/topic-result.js';
 import type { BackedUpApplication } from './checkpoints.js';
 
@@ -93,3 +94,15 @@ export const lostRecordLines = ({ topics }: BackupResult): readonly string[] =>
       ({ name, lost }) =>
         `Up to ${pluralize(lost, 'record')} of ${name} were deleted before they could be backed up. Back up more often, or raise the topic's retention.`,
     );
+
+export class IncompleteBackupError extends AppError {
+  /** What was saved and committed. */
+  readonly result: BackupResult;
+
+  constructor(failures: readonly string[], problems: readonly string[], result: BackupResult) {
+    super('NOT_READY', [`The backup is incomplete. ${formatList(failures, 3)}`, ...problems, ...lostRecordLines(result)].join(' '), {
+      todo: ['The other partitions are saved. Run the same command again. If it fails again, "fams-ops verify" shows the cause.'],
+    });
+    this.result = result;
+  }
+}
