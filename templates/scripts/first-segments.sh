@@ -4,6 +4,7 @@
 #   deleted PATH           each segment that the broker has open under its own name, although it is gone. Kafka renames one before deleting it.
 #   lost PATH              each such segment that process.sh has marked, unless it is back
 #   removed PATH OFFSET    each replica directory that a stopped broker had flushed up to OFFSET, and that somebody else has removed
+#   purged REPLICA OFFSET  the log start offset, if Kafka has moved it beyond the base of the oldest segment
 #   trimmed REPLICA BASE   the oldest segment that segments-delete.sh has kept
 # requires: nothing
 run=$1/run/kafka
@@ -23,6 +24,7 @@ for dir; do
       [ ! -e "$marker" ] || [ -e "${marker%.lost}.log" ] || printf 'lost %s\n' "${marker%.lost}.log"
     done
   done
+  sed -n 's/^\([^ ]*\) \([0-9]*\) /purged \1-\2 /p' "$dir/log-start-offset-checkpoint" 2>/dev/null
   grep -qsF kafka.Kafka "/proc/${pid:-none}/cmdline" || while read -r topic partition offset; do
     [ "${offset:-0}" = 0 ] || [ -d "$dir/$topic-$partition" ] || grep -qsxF "repaired $topic" "$run.down" ||
       printf 'removed %s %s\n' "$dir/$topic-$partition" "$offset"

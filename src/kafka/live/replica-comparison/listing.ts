@@ -22,7 +22,7 @@ export interface ReplicaListing {
   readonly dir: string;
   /** The base offset of the oldest segment on disk; null if there is none. */
   readonly first: number | null;
-  /** Whether `topics trim` or `provision` has deleted the segments before it. */
+  /** Whether `topics trim`, `provision` or a purge has deleted the segments before it. A leader can forget a purge in a crash. */
   readonly isTrimmed: boolean;
   /** The log start offset according to the leader epoch checkpoint; null without one. */
   readonly logStart: number | null;
@@ -54,12 +54,15 @@ export async function readBrokerListing(broker: PlacedInstance, live: LiveCluste
 
 export function parseListing(text: string): BrokerListing['replicas'] {
   const trimmed = new Set(text.match(/(?<=^trimmed ).*/gm));
-  const logStarts = new Map([...text.matchAll(/^start (\S+) (\d+)$/gm)].map(([, name, offset]) => [name, Number(offset)]));
+  const offsetsOf = (line: RegExp): ReadonlyMap<string, number> =>
+    new Map([...text.matchAll(line)].map(([, name = '', offset]) => [name, Number(offset)]));
+  const [logStarts, purged] = [offsetsOf(/^start (\S+) (\d+)$/gm), offsetsOf(/^purged (\S+) (\d+)$/gm)];
   const replicas = new Map<string, ReplicaListing>();
   for (const [, kind, dir = '', name = '', base = ''] of text.matchAll(/^(first|deleted|lost) (.*\/([\w.-]+-\d+))\/(\d{20})\.log$/gm)) {
     const known = replicas.get(name) ?? { dir, first: null, isTrimmed: false, logStart: logStarts.get(name) ?? null, deleted: null };
     const offset = Number(base);
-    if (kind === 'first') replicas.set(name, { ...known, dir, first: offset, isTrimmed: trimmed.has(`${name} ${base}`) });
+    const isTrimmed = trimmed.has(`${name} ${base}`) || (purged.get(name) ?? -1) >= offset;
+    if (kind === 'first') replicas.set(name, { ...known, dir, first: offset, isTrimmed });
     else if (kind === 'lost') replicas.set(name, { ...known, lost: [...(known.lost ?? []), offset] });
     else replicas.set(name, { ...known, deleted: Math.min(known.deleted ?? offset, offset) });
   }

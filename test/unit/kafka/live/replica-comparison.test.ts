@@ -85,9 +85,11 @@ it.each(Array.from({ length: 60 }, (_, i) => i))('reports exactly the replicas t
   expect([incomplete.map(({ broker }) => broker), unread.size]).toEqual([cut, 0]);
 });
 
-it('accepts what fams-ops has trimmed, but not a further deletion', async () => {
+it.each([
+  ['fams-ops has trimmed', `trimmed t-0 ${segmentName(500).slice(0, 20)}\n`],
+  ['a purge has deleted, although the leader has forgotten it', 'purged t-0 550\n'],
+])('accepts what %s, but not a further deletion', async (_name, trimmed) => {
   const config = { 'retention.ms': '-1', 'retention.bytes': '-1' };
-  const trimmed = `trimmed t-0 ${segmentName(500).slice(0, 20)}\n`;
   expect((await compare([listingOf(0, 0), listingOf(1, 500, trimmed)], config, 0)).incomplete).toEqual([]);
   expect((await compare([listingOf(0, 0), listingOf(1, 600, trimmed)], config, 0)).incomplete).toMatchObject([
     { from: 0, to: 600, sources: [0] },
@@ -166,6 +168,7 @@ describe('first-segments.sh', () => {
     const dir = join(base, 'logs with space', 't-0');
     for (const path of [dir, join(base, 'run')]) mkdirSync(path, { recursive: true });
     writeFileSync(join(dir, 'leader-epoch-checkpoint'), '0\n2\n3 10\n4 25\n');
+    writeFileSync(join(dir, '../log-start-offset-checkpoint'), '0\n1\nt 0 12\n');
     const files = [0, 10, 20, 30].map((offset) => openSync(join(dir, segmentName(offset)), 'w'));
     renameSync(join(dir, segmentName(0)), join(dir, `${segmentName(0)}.deleted`));
     rmSync(join(dir, `${segmentName(0)}.deleted`));
@@ -175,7 +178,7 @@ describe('first-segments.sh', () => {
     for (const offset of [15, 30]) writeFileSync(join(dir, segmentName(offset).replace('.log', '.lost')), '');
     const output = execFileSync('sh', ['-c', loadRemoteScript('first-segments'), 'sh', base, join(dir, '..')], { encoding: 'utf8' });
     for (const file of files) closeSync(file);
-    expect([...parseListing(output)]).toEqual([['t-0', { dir, first: 10, deleted: 20, lost: [15, 20], isTrimmed: false, logStart: 10 }]]);
+    expect([...parseListing(output)]).toEqual([['t-0', { dir, first: 10, deleted: 20, lost: [15, 20], isTrimmed: true, logStart: 10 }]]);
   });
 
   it('names a replica directory that was removed from a stopped broker', () => {
