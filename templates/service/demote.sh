@@ -15,32 +15,50 @@ log=$base/log/$component.log
 # shellcheck source=templates/service/causes.sh
 . "$base/bin/causes.sh"
 
-retry=30 # seconds
+quick_tries=3     # attempts without a pause
+retry=30          # seconds between later ones
+longest_start=300 # seconds for which a description of the topics is used
 done_text='This replica has lost a segment, and is no longer the preferred leader.'
 
 say() {
   printf '%s fams-ops: %s\n' "$(date -u +%Y-%m-%dT%H:%M:%SZ)" "$1"
 }
 
-# mark_if_cut REPLICA: the oldest leader epoch begins at the log start offset, until the next start adapts it to the segments.
-# Kafka renames a segment before it deletes it, and may crash before it has moved the epoch. segments-delete.sh records what it has kept.
-mark_if_cut() {
-  replica=$1
-  { read -r _ && read -r _ && read -r _ log_start; } <"$replica/leader-epoch-checkpoint" || return 0
-  set -- "$replica"/*.log
-  first=${1##*/}
-  first=${first%.log}
-  [ "$first" -gt "$log_start" ] || return 0
-  set -- "$replica"/*.log.deleted
-  [ ! -e "$1" ] && ! grep -qxF -e "${replica##*/} $first" "$service.trimmed" || return 0
-  true >>"$replica/$(printf %020d "$log_start").lost"
-} 2>/dev/null
+# mark_cut_start: Kafka moves the oldest leader epoch along when it deletes segments, but may crash before that is on disk; it renames
+# them first. segments-delete.sh records what it has kept. fams-ops.cut prevents a second marker once the user has accepted the loss.
+mark_cut_start() {
+  { read -r _ && read -r _ && read -r _ log_start; } <leader-epoch-checkpoint || return 0
+  set -- *.log
+  first=${1%.log}
+  [ "$first" -gt "$log_start" ] && [ "$first" != "$(cat fams-ops.cut)" ] || return 0
+  set -- *.log.deleted
+  { [ ! -e "$1" ] || [ "${1%%.*}" -gt "$log_start" ]; } && ! grep -qxF -e "${PWD##*/} $first" "$service.trimmed" || return 0
+  true >"$(printf %020d "$log_start").lost" && echo "$first" >fams-ops.cut
+}
 
-mark_cut_replicas() {
-  needs dir | while IFS= read -r dir; do
-    for path in "$dir"/*-*[0-9]; do [ "${path##*/}" = __cluster_metadata-0 ] || mark_if_cut "$path"; done
+# mark_orphaned_indexes: Kafka renames an index right after its segment. Missing newest segments are simply fetched again.
+mark_orphaned_indexes() {
+  orphans=''
+  for index in *.index; do
+    offset=${index%.index}
+    if [ -e "$offset.log" ]; then
+      for orphan in $orphans; do true >"$orphan.lost"; done
+      orphans=''
+    elif [ -e "$index" ] && { [ ! -e "$offset.log.deleted" ] || [ -e "$index.deleted" ]; }; then
+      orphans="$orphans $offset"
+    fi
   done
 }
+
+mark_replicas() {
+  needs dir | while IFS= read -r dir; do
+    for replica in "$dir"/*-*[0-9]; do
+      [ "${replica##*/}" != __cluster_metadata-0 ] && cd "$replica" || continue
+      mark_orphaned_indexes
+      mark_cut_start
+    done
+  done
+} 2>/dev/null
 
 pending_markers() {
   needs dir | while IFS= read -r dir; do
@@ -50,20 +68,20 @@ pending_markers() {
   done
 }
 
-# await COMMAND...: runs it in the background, so that a signal is handled at once.
+# await PID: a signal interrupts `wait`, but not a command in the foreground.
 await() {
-  "$@" &
-  job=$!
+  job=$1
   wait "$job"
   status=$? job=''
   return "$status"
 }
 
-# tool CLASS ARGUMENT...: Kafka's admin client gives up after a minute.
-tool() {
+# exec_tool CLASS ARGUMENT...: call it in the background. Kafka's admin client gives up after a minute.
+exec_tool() {
   # shellcheck disable=SC2086 # a list of options
-  await "$JAVA_HOME/bin/java" $KAFKA_JVM_PERFORMANCE_OPTS -Xmx256m -XX:TieredStopAtLevel=1 -cp "$(cat "$base/bin/$component.demote")" "$@" \
-    --bootstrap-server "$(sed -n 's/^bootstrap\.servers=//p' "$base/conf/tools.properties")" --command-config "$base/conf/tools.properties"
+  exec "$JAVA_HOME/bin/java" $KAFKA_JVM_PERFORMANCE_OPTS -Xmx256m -XX:TieredStopAtLevel=1 -cp "$(cat "$base/bin/$component.demote")" "$@" \
+    --bootstrap-server "$(sed -n 's/^bootstrap\.servers=//p' "$base/conf/tools.properties")" \
+    --command-config "$base/conf/tools.properties" >"$run.out" 2>&1
 }
 
 # reassignment: reads the pending markers, then the description of all topics. Prints nothing if no order must change. Fails while one of
@@ -81,45 +99,48 @@ reassignment() {
     END { if (moves && !busy) print "{\"version\":1,\"partitions\":[" moves "]}"; exit busy }'
 }
 
-# Kafka's tool refuses while any reassignment is in progress, or while the broker of one of these replicas is not registered.
+# once_started FILE: prints FILE as soon as the broker has started, or after $longest_start seconds.
+once_started() {
+  deadline=$(($(date +%s) + longest_start))
+  until tail -c "+$((log_from + 1))" "$log" 2>/dev/null | grep -q 'Kafka Server started' || [ "$(date +%s)" -ge "$deadline" ]; do
+    lives "$run.pid" || return
+    sleep 0.1 2>/dev/null || sleep 1
+  done
+  cat "$1"
+}
+
+# Kafka's tool refuses while any reassignment is in progress, or while the broker of one of these replicas is fenced. A broker can be
+# elected right after that has ended, so the tool already runs by then, and waits for its input.
 demote() {
-  tool org.apache.kafka.tools.TopicCommand --describe >"$run.out" 2>&1 &&
-    { printf '%s\n' "$markers" && cat "$run.out"; } | reassignment >"$run.json" || return 1
+  exec_tool org.apache.kafka.tools.TopicCommand --describe &
+  await $! && { printf '%s\n' "$markers" && cat "$run.out"; } | reassignment >"$run.json" || return 1
   if [ -s "$run.json" ]; then
-    tool org.apache.kafka.tools.reassign.ReassignPartitionsCommand --execute --reassignment-json-file "$run.json" >"$run.out" 2>&1 || return 1
+    once_started "$run.json" |
+      exec_tool org.apache.kafka.tools.reassign.ReassignPartitionsCommand --execute --reassignment-json-file /dev/stdin &
+    await $! || return 1
     say "somebody has deleted segments, so this broker is now the last replica: $(cat "$run.json")"
   fi
   printf '%s\n' "$markers" | while IFS= read -r marker; do echo "$done_text" >"$marker"; done
 }
 
-# await_turn: returns as soon as the broker has started, because it can be elected from then on, and otherwise after $retry seconds.
-await_turn() {
-  waited=0
-  while [ "$waited" -lt "$retry" ]; do
-    lives "$service.pid" || exit 0
-    if [ -z "$has_started" ] && written_since "$log" "$log_from" | grep -q 'Kafka Server started'; then
-      has_started=yes
-      return
-    fi
-    await sleep 1
-    waited=$((waited + 1))
-  done
-}
-
-demote_once_started() {
-  job='' has_started='' has_failed=''
+keep_trying() {
+  job='' failures=0
   claim "$run.pid" || return
   trap '[ -z "$job" ] || kill -KILL "$job"; rm -f "$run.pid" "$run.out" "$run.json"' EXIT
   trap 'exit 1' TERM
   # shellcheck source=/dev/null
   . "$base/conf/tools.env"
-  while await_turn && markers=$(pending_markers) && [ -n "$markers" ] && ! demote; do
-    [ -n "$has_failed" ] || say "could not make this broker the last replica of its incomplete partitions yet: $(root_cause <"$run.out")"
-    has_failed=yes
+  while lives "$service.pid" && markers=$(pending_markers) && [ -n "$markers" ] && ! demote; do
+    failures=$((failures + 1))
+    [ "$failures" -ge "$quick_tries" ] || continue
+    [ "$failures" != "$quick_tries" ] ||
+      say "could not make this broker the last replica of its incomplete partitions yet: $(root_cause <"$run.out")"
+    sleep "$retry" &
+    await $!
   done
 }
 
-mark_cut_replicas
+mark_replicas
 [ -n "$(pending_markers)" ] || exit 0
 log_from=$(size_of "$log")
-demote_once_started &
+keep_trying &

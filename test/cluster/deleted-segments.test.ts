@@ -76,6 +76,17 @@ describeGenerations(
       },
     );
 
+    it.runIf(generation === KAFKA_4)('does not lead again if a segment in the middle was deleted just before a power cut', async () => {
+      const [leader = NaN, ...followers] = await hostsOf('orders');
+      await shell(leader, 'rm "$(ls kafka-logs/orders-0/*.log | sed -n 2p)"');
+      await bed.kill(leader);
+      await bed.boot(leader);
+      for (const component of ['controller', 'kafka'] as const) await faults.service(leader, 'start', component);
+      await expect.poll(() => hostsOf('orders'), PATIENCE).toEqual([...followers, leader]);
+      await electPreferredLeaders();
+      await repair(leader);
+    });
+
     it('gets a warning if no replica has them, until the loss is accepted', async () => {
       await faults.topics(1, '--create', '--topic', 'single', '--replica-assignment', '0', '--config', 'segment.bytes=1048576');
       await kcat.produceKeyed('single', RECORDS, '-X', 'batch.num.messages=500', '-X', 'acks=1');
@@ -84,6 +95,7 @@ describeGenerations(
       const [finding] = await problems('kafka.corruption');
       expect([finding?.status, finding?.message]).toEqual(['warn', expect.stringContaining('single-0 from offset 0')]);
       await faults.run(1, finding?.commands.at(-1)?.argv ?? []);
+      await fams.run('restart', ...brokerOn(1), '--allow', 'downtime', '--allow', 'min-isr');
       expect(await problems('kafka.corruption')).toEqual([]);
     });
   },

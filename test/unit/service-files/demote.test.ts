@@ -18,7 +18,7 @@ echo "$*" >>calls
 case $* in *--describe*) exec cat topics ;; esac
 [ ! -e refuses ] || { echo 'java.lang.IllegalStateException: Unknown broker id 1'; exit 1; }
 while [ "$1" != --reassignment-json-file ]; do shift; done
-cp "$2" executed
+cat "$2" >input && mv input executed
 `;
 
 class Broker extends TestService {
@@ -38,7 +38,8 @@ class Broker extends TestService {
       'conf/tools.env': `JAVA_HOME=${this.host.home} KAFKA_JVM_PERFORMANCE_OPTS=''\n`,
     };
     for (const [path, text] of Object.entries(files)) writeFileSync(join(this.base, path), text);
-    this.runs('echo ready; exec sleep 600');
+    this.runs(`echo ready; while [ -e ${this.host.home}/recovers ]; do sleep 0.1; done
+      echo 'Kafka Server started' >>${this.base}/log/kafka.log; exec sleep 600`);
   }
 
   /** @param logStart where its oldest leader epoch begins */
@@ -49,7 +50,7 @@ class Broker extends TestService {
     for (const file of files) writeFileSync(join(dir, file), '');
   }
 
-  write(name: 'topics' | 'refuses', text: string): void {
+  write(name: 'topics' | 'refuses' | 'recovers', text: string): void {
     writeFileSync(join(this.host.home, name), text);
   }
 
@@ -62,6 +63,10 @@ class Broker extends TestService {
     return readdirSync(this.logs, { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith('.lost'))
       .toSorted();
+  }
+
+  acceptLoss(marker: string): void {
+    rmSync(join(this.logs, marker));
   }
 
   async start(): Promise<void> {
@@ -98,13 +103,42 @@ describe.each(SHELLS)('a broker under %s', (shell) => {
 
     await broker.call('stop', '5', '5');
     const calls = broker.read('calls');
+    broker.acceptLoss(`cut-0/${padded(9)}.lost`);
     await broker.start();
-    expect([broker.pid('demote.pid'), broker.read('calls')]).toEqual([undefined, calls]);
+    expect([broker.pid('demote.pid'), broker.read('calls'), broker.markers().join()]).toEqual([
+      undefined,
+      calls,
+      expect.not.stringContaining('cut-0'),
+    ]);
+  });
+
+  it('has the tool running before the broker can be elected', async () => {
+    const broker = new Broker(shell);
+    broker.holds('cut', 0, `${padded(80)}.log`);
+    broker.write('topics', row('cut', '1,21'));
+    broker.write('recovers', '');
+    await broker.start();
+    await expect.poll(() => broker.read('calls'), POLL).toContain('--execute');
+    expect(broker.read('executed')).toBe('');
+    rmSync(join(broker.host.home, 'recovers'));
+    expect(await broker.moves()).toEqual(reassignmentOf({ cut: [21, 1] }));
+  });
+
+  it('finds a deleted segment by its index, or beside one that Kafka is deleting', async () => {
+    const broker = new Broker(shell);
+    const segment = (offset: number): readonly string[] => [`${padded(offset)}.log`, `${padded(offset)}.index`];
+    broker.holds('middle', 0, ...segment(0), `${padded(20)}.index`, `${padded(40)}.index`, ...segment(80));
+    broker.holds('cleaned', 0, ...segment(0).map((name) => `${name}.deleted`), `${padded(0)}.index`, ...segment(80));
+    broker.holds('cut', 0, `${padded(40)}.log.deleted`, ...segment(80));
+    await broker.start();
+    const expected = [`cleaned-0/${padded(0)}`, `cut-0/${padded(0)}`, `middle-0/${padded(20)}`, `middle-0/${padded(40)}`];
+    expect(broker.markers()).toEqual(expected.map((name) => `${name}.lost`));
   });
 
   it('marks nothing that Kafka or fams-ops has deleted, or that is back', async () => {
     const broker = new Broker(shell);
-    broker.holds('expiring', 0, `${padded(80)}.log`, `${padded(0)}.log.deleted`);
+    broker.holds('expiring', 0, `${padded(80)}.log`, `${padded(80)}.index`, `${padded(0)}.log.deleted`, `${padded(0)}.index`);
+    broker.holds('newest', 0, `${padded(0)}.log`, `${padded(0)}.index`, `${padded(80)}.index`);
     broker.holds('trimmed', 0, `${padded(80)}.log`);
     broker.holds('__cluster_metadata', 0, `${padded(80)}.log`);
     broker.holds('empty', 0);
@@ -124,8 +158,6 @@ describe.each(SHELLS)('a broker under %s', (shell) => {
     await broker.call('stop', '5', '5');
     expect([broker.pid('demote.pid'), broker.read('executed')]).toEqual([undefined, '']);
 
-    // Kafka has adapted the leader epochs to the segments.
-    broker.holds('cut', 80);
     broker.write('topics', row('cut', '1,21'));
     broker.write('refuses', '');
     await broker.start();

@@ -4,7 +4,7 @@ import type { Backup } from '../../live/directory.js';
 import { sumOver, type TopicCopy } from '../../model/manifest.js';
 import type { TimeRange } from '../../live/partition-reader.js';
 import { AppError } from '../../../../errors/app-error.js';
-import { formatList, pluralize } from '../../../../util/text.js';
+import { pluralize } from '../../../../util/text.js';
 import type { TopicAdditions } from '../../plan/topic-result.js';
 import type { BackedUpApplication } from './checkpoints.js';
 
@@ -100,7 +100,8 @@ export class IncompleteBackupError extends AppError {
   readonly result: BackupResult;
 
   constructor(failures: readonly string[], problems: readonly string[], result: BackupResult) {
-    super('NOT_READY', [`The backup is incomplete. ${formatList(failures, 3)}`, ...problems, ...lostRecordLines(result)].join(' '), {
+    const more = failures.length > 3 ? [`${pluralize(failures.length - 3, 'more read')} failed.`] : [];
+    super('NOT_READY', ['The backup is incomplete.', ...failures.slice(0, 3), ...more, ...problems, ...lostRecordLines(result)].join(' '), {
       todo: ['The other partitions are saved. Run the same command again. If it fails again, "fams-ops verify" shows the cause.'],
     });
     this.result = result;
