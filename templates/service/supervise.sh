@@ -74,14 +74,13 @@ note_marks() {
 demote_incomplete() {
   [ -e "$base/bin/$component.demote" ] || return 0
   end_demote
-  sh "$base/bin/demote.sh" "$base" </dev/null >>"$out" 2>&1
+  sh "$base/bin/demote.sh" "$base"
 }
 
 launch() {
   note_marks
   save_watermarks
   [ ! -f "$out" ] || [ "$(wc -c <"$out")" -le "$max_out" ] || mv -f "$out" "$out.1"
-  demote_incomplete
   sum=$(fingerprint)
   sum=${sum%% *}
   put fingerprint "$sum"
@@ -104,6 +103,7 @@ launch() {
     claim "$run.child" || exit 1
     [ ! -e "$run.down" ] || exit 0
     await_peer_names
+    demote_incomplete
     exec sh "$base/bin/$component.run"
   ) </dev/null >>"$out" 2>&1 &
   child=$!

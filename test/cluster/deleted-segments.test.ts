@@ -7,6 +7,8 @@ import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 const PATIENCE = { timeout: 240_000, interval: 2000 };
 const RECORDS = Array.from({ length: 30_000 }, (_, i) => `k:${String(i).padStart(90, '0')}`);
 const FIRST_SEGMENT = '00000000000000000000';
+/** Kafka elects the preferred leaders every second, so no moment of a start is safe by chance. */
+const KAFKA_4_CONFIG = { 'offsets.topic.num.partitions': 1, 'leader.imbalance.check.interval.seconds': 1 };
 const topics = [{ name: 'orders', partitions: 1, config: { 'segment.bytes': 1_048_576 } }];
 
 describeGenerations(
@@ -14,7 +16,11 @@ describeGenerations(
   (generation) => ({
     hosts: 3,
     timeout: 900_000,
-    inventory: { streaming: false, topics, ...(generation === KAFKA_4 && { kafka: { config: { 'offsets.topic.num.partitions': 1 } } }) },
+    inventory: {
+      streaming: false,
+      topics,
+      kafka: { config: generation === KAFKA_4 ? KAFKA_4_CONFIG : { 'log.retention.check.interval.ms': 1000 } },
+    },
   }),
   ({ bed, generation, fams, faults, kcat }) => {
     const problems = async (id: string) =>
@@ -23,16 +29,17 @@ describeGenerations(
     const deleteFirstSegment = (host: number, topic: string): Promise<string> => shell(host, `rm kafka-logs/${topic}-0/${FIRST_SEGMENT}.*`);
     const brokerOn = (host: number) => ['kafka', '--limit', bed.address(host)] as const;
 
+    const partitionsOf = async (name: string) => (await kcat.metadata()).topics.find(({ topic }) => topic === name)?.partitions ?? [];
     /** The preferred leader first. */
-    async function hostsOf(name: string): Promise<readonly number[]> {
-      const replicas = (await kcat.metadata()).topics.find(({ topic }) => topic === name)?.partitions[0]?.replicas ?? [];
-      return replicas.map(({ id }) => id + 1);
-    }
+    const hostsOf = async (name: string): Promise<readonly number[]> =>
+      (await partitionsOf(name)).flatMap(({ replicas }) => replicas.map(({ id }) => id + 1));
 
     async function electPreferredLeaders(): Promise<void> {
       await expect.poll(() => problems('kafka.isr'), PATIENCE).toEqual([]);
       if (generation !== KAFKA_4) await faults.tool(1, 'kafka-preferred-replica-election.sh', ...generation.entry(bed.address(1)));
-      else await faults.adminTool(1, 'kafka-leader-election.sh', '--election-type', 'preferred', '--all-topic-partitions');
+      await expect
+        .poll(async () => (await partitionsOf('orders')).map(({ leader, replicas }) => leader === replicas[0]?.id), PATIENCE)
+        .toEqual([true]);
     }
 
     async function repair(incomplete: number): Promise<void> {
@@ -53,9 +60,21 @@ describeGenerations(
       const backup = ['backup', join(bed.home, 'backup'), '--topics', 'orders'] as const;
       const [leader = NaN] = await hostsOf('orders');
       await fams.succeed('stop', ...brokerOn(leader));
-      await shell(leader, 'rm "$(ls kafka-logs/orders-0/*.log | sed -n 2p)"');
+      // Without an index that is left, the host cannot see the gap.
+      await shell(leader, 'segment=$(ls kafka-logs/orders-0/*.log | sed -n 2p); rm "${segment%.log}".*');
       await faults.service(leader, 'start', 'kafka');
       await electPreferredLeaders();
+      await expect.poll(async () => (await kcat.consume('orders')).length, PATIENCE).toBeLessThan(RECORDS.length);
+      expect((await fams.fail(1, 'NOT_READY', ...backup)).what).toContain('which another replica still has');
+      await repair(leader);
+      expect((await fams.succeed(...backup)).result.topics).toMatchObject([{ name: 'orders', records: RECORDS.length }]);
+    });
+
+    it.runIf(generation !== KAFKA_4)('is not backed up either once its retention check has dropped an open segment', async () => {
+      const backup = ['backup', join(bed.home, 'second-backup'), '--topics', 'orders'] as const;
+      await electPreferredLeaders();
+      const [leader = NaN] = await hostsOf('orders');
+      await deleteFirstSegment(leader, 'orders');
       await expect.poll(async () => (await kcat.consume('orders')).length, PATIENCE).toBeLessThan(RECORDS.length);
       expect((await fams.fail(1, 'NOT_READY', ...backup)).what).toContain('which another replica still has');
       await repair(leader);
@@ -84,6 +103,30 @@ describeGenerations(
       for (const component of ['controller', 'kafka'] as const) await faults.service(leader, 'start', component);
       await expect.poll(() => hostsOf('orders'), PATIENCE).toEqual([...followers, leader]);
       await electPreferredLeaders();
+      await repair(leader);
+    });
+
+    it.runIf(generation === KAFKA_4)('leaves the lead to the intact replica if two crash together', async () => {
+      const [leader = NaN, second = NaN, intact = NaN] = await hostsOf('orders');
+      for (const host of [leader, second]) await deleteFirstSegment(host, 'orders');
+      await Promise.all([leader, second].map((host) => faults.signal(host, 'kafka', 'KILL')));
+      for (const host of [leader, second])
+        await expect.poll(() => shell(host, `cat kafka-logs/orders-0/${FIRST_SEGMENT}.lost || :`), PATIENCE).toContain('no longer');
+      await electPreferredLeaders();
+      expect([(await hostsOf('orders'))[0], (await kcat.consume('orders')).length]).toEqual([intact, RECORDS.length]);
+      for (const host of [leader, second]) await fams.run('replace', bed.address(host), '--replica', 'orders-0');
+      expect(await problems('kafka.corruption')).toEqual([]);
+    });
+
+    it.runIf(generation === KAFKA_4)('does not lead again while the broker of another replica is stopped', async () => {
+      const [leader = NaN, second = NaN, stopped = NaN] = await hostsOf('orders');
+      await fams.succeed('stop', ...brokerOn(stopped));
+      await deleteFirstSegment(leader, 'orders');
+      await faults.signal(leader, 'kafka', 'KILL');
+      await expect.poll(() => shell(leader, `cat kafka-logs/orders-0/${FIRST_SEGMENT}.lost || :`), PATIENCE).toContain('no longer');
+      await faults.service(stopped, 'start', 'kafka');
+      await electPreferredLeaders();
+      expect(await hostsOf('orders')).toEqual([second, stopped, leader]);
       await repair(leader);
     });
 

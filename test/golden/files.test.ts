@@ -74,7 +74,7 @@ const cases: Readonly<Record<string, Case>> = {
   },
 };
 
-const COPIED = /log4j2?\.properties$|\.sh$/;
+const COPIED = /log4j2?\.properties$|\.(sh|java)$/;
 const kept = new Set<string>();
 
 describe.each(Object.entries(cases))('%s', (name, { options, shown }) => {

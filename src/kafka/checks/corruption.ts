@@ -10,6 +10,7 @@ import {
   ok,
   on,
   ops,
+  reads,
   remedy,
   unknown,
   warn,
@@ -17,6 +18,7 @@ import {
 import { isCorrupt, isIntact, replicaName } from '../../model/corruption.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';
+import { OFFSETS_TOPIC } from '../../model/queries/internal-topics.js';
 import { runningBrokerId } from '../../model/queries/instances.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { groupBy } from '../../util/collections.js';
@@ -88,13 +90,20 @@ function incompleteReplicas({ incomplete, unread }: ReplicaComparison, canReplac
 function irrecoverableSegments({ irrecoverable = [] }: ReplicaComparison): readonly Finding[] {
   return [...groupBy(irrecoverable, ({ host }) => host)].map(([host, own]) => {
     const segments = own.map((replica) => `${replicaName(replica)} from offset ${replica.from}`);
-    const restore = conditional(changes('fams-ops restore DIR --topics', own[0].topic, '--as', `${own[0].topic}-restored`));
+    const topic = own.map((replica) => replica.topic).find((name) => !name.startsWith('__'));
+    const restore =
+      topic === undefined
+        ? ''
+        : remedy`To get the records back, restore each topic from an earlier backup, as in ${conditional(changes('fams-ops restore DIR --topics', topic, '--as', `${topic}-restored`))}. `;
+    const groups = own.some((replica) => replica.topic === OFFSETS_TOPIC)
+      ? remedy`Groups may have lost their offsets; check them with ${conditional(reads('fams-ops groups'))}. `
+      : '';
     const dismiss = conditional(on(host, changes('find', ...own.map(({ dir }) => dir), '-name', '*.lost', '-delete')));
     return warn(
       host,
       own.length,
       `somebody has deleted segments of ${formatList(segments, 3)}, and no replica has those records any more`,
-      remedy`If you need them, restore each topic from an earlier backup, as in ${restore}. To accept the loss, run ${dismiss}.`,
+      remedy`${restore}${groups}To accept the loss, run ${dismiss}.`,
     );
   });
 }

@@ -85,8 +85,9 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
 const holdsPartitions = (entries: readonly string[]): boolean =>
   entries.some((name) => /.-\d+$/.test(name) && name !== '__cluster_metadata-0' && !name.startsWith('.fams-ops.json.'));
 
-/** The script, then its class path: the supervisor runs the script as soon as that file exists. */
+/** The class path comes last, because the supervisor runs the script as soon as that file exists. */
 const demotionFiles = (instance: Instance, { bin }: HostDirs, resolved: ResolvedInstances): readonly PlannedFile[] => [
+  { path: `${bin}/Demote.java`, text: readTemplate('kafka/4/Demote.java'), mode: 0o644 },
   { path: `${bin}/demote.sh`, text: readTemplate('service/demote.sh'), mode: 0o755 },
   { path: `${bin}/kafka.demote`, text: `${classPathOf(planBundleInstall('kafka', instance, resolved))}\n`, mode: 0o644 },
 ];

@@ -20,7 +20,7 @@ export function incompleteReplicaRemedy(replicas: readonly [IncompleteReplica, .
       copied.length === 0
         ? conditional(destroys('fams-ops restart kafka --limit', host, '--allow', 'data-loss'))
         : remedy`${conditional(destroys('fams-ops stop kafka --limit', host, '--allow', 'data-loss'))}, then ${conditional(remove)} for the replicas that others have, then ${start}`;
-    return remedy`No in-sync replica has all records of ${formatList(sourceless.map(replicaName), 3)} on disk, but the broker serves them until it stops. To keep them, run ${conditional(changes('fams-ops backup DIR'))}. To give them up, run ${giveUp}.`;
+    return remedy`No in-sync replica has all records of ${formatList(sourceless.map(replicaName), 3)} on disk, but the running broker may still serve them. To keep them, first run ${conditional(changes('fams-ops backup DIR'))}. To give them up, run ${giveUp}.`;
   }
   const sourcelessDirs = sourceless.map(({ dir }) => dir);
   if (sourceless.length > 0)

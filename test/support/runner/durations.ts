@@ -58,7 +58,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/topics-tail-schemas': 55,
   'cluster/removed-user': 300,
   'cluster/retired-access': 500,
-  'cluster/deleted-segments': 300,
+  'cluster/deleted-segments': 600,
   'cluster/demo': 90,
   'cluster/disaster-recovery': 180,
   'cluster/drain-and-rebalance': 80,

@@ -8,14 +8,15 @@ const ID = { topic: 't', partition: 0 };
 const metadata = metadataOf([], [{ name: 't', config: {}, partitions: [{ partition: 0, leader: 0, replicas: [0, 1], isr: [0, 1] }] }]);
 const LEADER: IncompleteReplica = { ...ID, broker: 0, host: 'a', dir: '/logs/t-0', from: 10, to: 50, sources: [1] };
 
-async function attempt(replica: Partial<IncompleteReplica>, position: number): Promise<void> {
+async function attempt(replica: Partial<IncompleteReplica>, position: number, first = 0): Promise<void> {
   const comparison = { incomplete: [{ ...LEADER, ...replica }], unread: new Map<string, string>() };
-  requireNoHiddenRecords(await findHiddenRecords(Promise.resolve(comparison), metadata), ID, position);
+  requireNoHiddenRecords(await findHiddenRecords(Promise.resolve(comparison), metadata), { ...ID, first }, position);
 }
 
 it('holds a partition whose leader lacks unsaved records, or may', async () => {
   await expect(attempt({}, 49)).rejects.toThrow('offsets 10 to 49');
   await expect(attempt({ to: null }, 500)).rejects.toThrow('from offset 10');
+  await expect(attempt({ isOpen: true }, 0, 50)).rejects.toThrow('offsets 10 to 49');
 });
 
 it.each<[string, Partial<IncompleteReplica>, number]>([

@@ -70,6 +70,11 @@ it.each<[string, Given, readonly string[]]>([
     ['crit', 'fams-ops stop kafka --limit a', 'rm -r /logs/t-0', 'fams-ops start kafka --limit a'],
   ],
   ['deleted segments that no replica has', { irrecoverable: [INCOMPLETE] }, ['warn', RESTORE, "find /logs/t-0 -name '*.lost' -delete"]],
+  [
+    'deleted offsets of groups',
+    { irrecoverable: [{ ...INCOMPLETE, topic: '__consumer_offsets' }] },
+    ['warn', 'fams-ops groups', "find /logs/t-0 -name '*.lost' -delete"],
+  ],
   ['replicas that could not be listed', { unread: ['a'] }, ['unknown']],
   ['one corrupt replica', { states: ['corrupt', 'intact'] }, ['crit', REPLACE]],
   ['a suspect replica that is down', { states: ['down', 'intact'] }, ['unknown', 'fams-ops start kafka --limit a']],

@@ -83,8 +83,8 @@ export class PartitionCopier {
     const { job, log } = this;
     // After a return to a cold copy, leader epochs repeat, so only the brokers' start times show that the log is unchanged.
     if (this.position === job.end && this.saved.leadership === job.leadership && this.context.source.brokerStarts !== '') return;
-    requireNoHiddenRecords(this.context.hidden, job, this.position);
     const first = job.first ?? (await log.offset('first'));
+    requireNoHiddenRecords(this.context.hidden, { ...job, first }, this.position);
     await this.adoptSegments(first);
     // After a leader change, Kafka 0.8 reports a lower end offset for a moment.
     const end = job.end === null || job.end < this.position ? await log.offset('end') : job.end;

@@ -20,9 +20,7 @@ export async function findHiddenRecords(comparing: Promise<ReplicaComparison>, m
   try {
     const { incomplete, unread } = await comparing;
     const leaderOf = new Map(activePartitions(metadata).map((state) => [partitionName(state), state.leader]));
-    const hiding = incomplete.filter(
-      (replica) => leaderOf.get(partitionName(replica)) === replica.broker && replica.isOpen !== true && replica.sources.length > 0,
-    );
+    const hiding = incomplete.filter((replica) => leaderOf.get(partitionName(replica)) === replica.broker && replica.sources.length > 0);
     return {
       leaders: new Map(hiding.map((replica) => [partitionName(replica), replica])),
       notes: [...unread].map(([host, reason]) => unchecked(`the replicas on ${host}`, reason)),
@@ -32,9 +30,17 @@ export async function findHiddenRecords(comparing: Promise<ReplicaComparison>, m
   }
 }
 
-/** @param position up to where the partition is saved @throws Error if its leader would skip records after that */
-export function requireNoHiddenRecords({ leaders }: HiddenRecords, partition: PartitionId, position: number): void {
+/**
+ * @param partition with the leader's first offset. A running leader serves its deleted segments, until Kafka 0.8 takes them for expired.
+ * @param position up to where the partition is saved
+ * @throws Error if the leader would skip records after that
+ */
+export function requireNoHiddenRecords(
+  { leaders }: HiddenRecords,
+  partition: PartitionId & { readonly first: number },
+  position: number,
+): void {
   const leader = leaders.get(partitionName(partition));
-  if (leader !== undefined && position < (leader.to ?? Infinity))
-    throw new Error(`its leader ${describeIncomplete(leader)}, which another replica still has`);
+  if (leader === undefined || (leader.isOpen === true && partition.first <= leader.from)) return;
+  if (position < (leader.to ?? Infinity)) throw new Error(`its leader ${describeIncomplete(leader)}, which another replica still has`);
 }
