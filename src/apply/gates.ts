@@ -94,6 +94,8 @@ export async function prepareRestartGate(action: Action, context: GateContext): 
   return async () => {
     for (const { component, loss } of watches) {
       if (loss === undefined || loss === null) continue;
+      // The readiness gate of this action belongs to the next stage, and a start can take much longer than LOST_STATE_MS.
+      if (action.kind === 'segments-restart') await waitForReadinessGate({ component, hosts: [host] }, context);
       const options = { timeoutMs: LOST_STATE_MS, intervalMs: 500, clock, signal };
       const problem = await pollUntil(
         () => loss().catch(errorMessageOf),

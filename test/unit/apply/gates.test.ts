@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { ApplyContext } from '../../../src/apply/context.js';
 import { applyStages } from '../../../src/apply/apply-stages.js';
 import { allExecutors } from '../../../src/apply/executors/executors.js';
-import { waitForReadinessGate, waitUntilSafeToStop } from '../../../src/apply/gates.js';
+import { prepareRestartGate, waitForReadinessGate, waitUntilSafeToStop } from '../../../src/apply/gates.js';
 import { isLockHolderDead, currentProcessAsLockHolder } from '../../../src/apply/lock/holder.js';
 import { recordRun } from '../../../src/apply/history.js';
 import { openJournal } from '../../../src/apply/journal.js';
@@ -293,4 +293,19 @@ it('ends a rolling restart at the first broker that clients cannot use, and prob
   const executors = { ...allExecutors, 'service-restart': { run } };
   await expect(applyStages([stage], { ...context, executors })).rejects.toThrow(/to accept clients.*the TLS handshake failed/);
   expect([hosts.length, restarted, [...probed]]).toEqual([3, hosts.slice(0, 2), hosts.slice(0, 2)]);
+});
+
+it('compares the state of a broker that was restarted with free space only once it is ready', async () => {
+  let isReady = false;
+  const poll = (_live: LiveCluster, waitedMs: number): Promise<GatePollResult> => {
+    isReady = waitedMs > 60_000;
+    return Promise.resolve({ done: isReady, detail: 'recovering' });
+  };
+  const { context } = contextOf({
+    ready: () => ({ waitsFor: 'the broker', deadlineMs: 600_000, poll }),
+    watchRestart: () => Promise.resolve(() => Promise.resolve(isReady ? null : 'it is not registered')),
+  });
+  const head = { id: 'restart', host: '192.168.1.1', component: 'kafka', summary: 'restart kafka', risks: [] } as const;
+  const gate = await prepareRestartGate({ ...head, kind: 'segments-restart', stopMs: 1000, deletions: [], unwritable: [] }, context);
+  await expect(gate()).resolves.toBeUndefined();
 });
