@@ -55,11 +55,15 @@ describe.skipIf(!available.ok)(`Maven 4 with JDK 25${available.ok ? '' : `: ${av
     vi.stubEnv('MAVEN_ARGS', '-Daether.remoteRepositoryFilter.prefixes=false');
   }
 
-  /** What Java serialization compares between a driver and its executors. A serializable lambda has a hash in its name. */
-  async function serializedNamesIn(jar: string): Promise<readonly string[]> {
+  async function classesIn(jar: string): Promise<readonly string[]> {
     const file = await open(jar);
     const { entries } = await ZipReader.open(file).finally(() => file.close());
-    const classes = [...entries.keys()].filter((name) => name.endsWith('.class')).map((name) => name.replace(/\.class$/, ''));
+    return [...entries.keys()].filter((name) => name.endsWith('.class')).map((name) => name.replace(/\.class$/, ''));
+  }
+
+  /** What Java serialization compares between a driver and its executors. A serializable lambda has a hash in its name. */
+  async function serializedNamesIn(jar: string): Promise<readonly string[]> {
+    const classes = await classesIn(jar);
     const { stdout } = await execa(join(jdk, 'bin/javap'), ['-p', '-constants', '-cp', jar, ...classes.toSorted()]);
     return stdout.split(/^Compiled from .*\n/m).flatMap((text) => {
       const [head = ''] = text.split('\n');
@@ -78,6 +82,7 @@ describe.skipIf(!available.ok)(`Maven 4 with JDK 25${available.ok ? '' : `: ${av
     useSecondToolchain();
     const second = await build('second');
     expect(second.digest).toBe(first.digest);
+    expect((await classesIn(second.source)).filter((name) => !/^(fams|org\/apache\/spark)\//.test(name))).toEqual([]);
     const names = await serializedNamesIn(first.source);
     if (module !== 'connect') expect(names).toContainEqual(expect.stringContaining('fams.streaming.Sums'));
     expect(await serializedNamesIn(second.source)).toEqual(names);
