@@ -12,7 +12,6 @@ export const TIERS: Readonly<Record<Tier, readonly string[]>> = {
     'cluster/commands-kraft',
     'cluster/commands-zookeeper',
     'cluster/kraft-settings',
-    'cluster/pair',
     'cluster/platform-debian-13',
     'cluster/repairs',
     'cluster/topics',

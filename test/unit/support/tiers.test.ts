@@ -21,9 +21,9 @@ describe('the tiers', () => {
   it.each([
     ['test/unit/new.test.ts', 'quick'],
     ['test/cluster/main-job.test.ts', 'quick'],
-    ['test/cluster/pair.test.ts', 'ci'],
+    ['test/cluster/repairs.test.ts', 'ci'],
     ['test/jobs/new.test.ts', 'ci'],
-    ['test/cluster/pair-new.test.ts', 'full'],
+    ['test/cluster/repairs-new.test.ts', 'full'],
   ])('put %s in %s', (file, tier) => {
     expect(tierOf(file)).toBe(tier);
   });
