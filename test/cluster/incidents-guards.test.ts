@@ -204,6 +204,26 @@ describeGenerations(
       await bed.clock(3, '0');
     });
 
+    it.runIf(generation === KAFKA_4)('says how to complete the replica that an offline partition waits for', async () => {
+      await fams.healthy();
+      const leader = ((await kcat.metadata()).topics.find(({ topic }) => topic === 'orders')?.partitions[0]?.leader ?? NaN) + 1;
+      const peers = [1, 2, 3].filter((host) => host !== leader);
+      await Promise.all([1, 2, 3].map((host) => bed.kill(host)));
+      for (const host of [1, 2, 3]) await bed.boot(host);
+      // The test keeps the files, in place of a copy from a peer.
+      await shell(leader, `mkdir kept && mv kafka-logs/orders-0/${FIRST_SEGMENT}.* kept`);
+      await fams.succeed('start', 'controller');
+      for (const host of peers) await faults.service(host, 'start', 'kafka');
+      await expect
+        .poll(() => problems('kafka.corruption'), PATIENCE)
+        .toMatchObject([{ fix: expect.stringContaining('delete none') as unknown }]);
+      expect((await fams.fail(5, 'RISK_REFUSED', 'start')).todo.join()).toMatch(/copy the missing segment files .*kafka-logs\/orders-0/);
+      await shell(leader, 'mv kept/* kafka-logs/orders-0');
+      await fams.succeed('start');
+      await expectAllRecords('orders', leader);
+    });
+
+    // Host 3 does not mount this disk at boot, so no later case may boot it.
     it.runIf(generation === KAFKA_4)(
       'names a disk that hangs, starts one write only, and refuses a restart there',
       { tags: ['mkfs.ext4'] },
@@ -226,25 +246,6 @@ describeGenerations(
         await expect.poll(() => problems('host.disk'), PATIENCE).toEqual([]);
       },
     );
-
-    it.runIf(generation === KAFKA_4)('says how to complete the replica that an offline partition waits for', async () => {
-      await fams.healthy();
-      const leader = ((await kcat.metadata()).topics.find(({ topic }) => topic === 'orders')?.partitions[0]?.leader ?? NaN) + 1;
-      const peers = [1, 2, 3].filter((host) => host !== leader);
-      await Promise.all([1, 2, 3].map((host) => bed.kill(host)));
-      for (const host of [1, 2, 3]) await bed.boot(host);
-      // The test keeps the files, in place of a copy from a peer.
-      await shell(leader, `mkdir kept && mv kafka-logs/orders-0/${FIRST_SEGMENT}.* kept`);
-      await fams.succeed('start', 'controller');
-      for (const host of peers) await faults.service(host, 'start', 'kafka');
-      await expect
-        .poll(() => problems('kafka.corruption'), PATIENCE)
-        .toMatchObject([{ fix: expect.stringContaining('delete none') as unknown }]);
-      expect((await fams.fail(5, 'RISK_REFUSED', 'start')).todo.join()).toMatch(/copy the missing segment files .*kafka-logs\/orders-0/);
-      await shell(leader, 'mv kept/* kafka-logs/orders-0');
-      await fams.succeed('start');
-      await expectAllRecords('orders', leader);
-    });
 
     it.runIf(generation === KAFKA_4)('brings partitions back after a power cut from which one host does not return', async () => {
       await fams.healthy();
