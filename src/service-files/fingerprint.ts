@@ -32,8 +32,11 @@ const fingerprintWithoutComments = (files: readonly WatchedFile[]): string =>
 
 export const fingerprintRecordPath = ({ base, component }: ServiceDefinition): string => `${base}/run/${component}.equivalent`;
 
-/** Removes what can wait for the service's next start: class data sharing, and the logging of Kafka's shutdown. */
-const withoutDeferredLines = (text: string): string => withoutCds(text).replace(/^shutdownHook=disable$\n?/m, '');
+/** The logging of Kafka 4's shutdown, and of the replica fetchers of Kafka 0.8. */
+const DEFERRED_LOGGING = /^(?:shutdownHook=disable|log4j\.[\w.]*\.(?:fetcher|ReplicaFetcherThread|SimpleConsumer)\b.*)$\n?/gm;
+
+/** Removes what can wait for the service's next start: class data sharing, and some logging. */
+const withoutDeferredLines = (text: string): string => withoutCds(text).replace(DEFERRED_LOGGING, '');
 
 /** Whether the planned file can replace the deployed one without a restart of the service. */
 export function isEquivalentChange({ path, text }: WatchedFile, service: Service, host: HostFacts): boolean {

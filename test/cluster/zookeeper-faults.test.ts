@@ -5,6 +5,7 @@ import type { WatchResult } from '../../src/flows/watch.js';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
 import type { CliRun } from '../support/bed/fams.js';
 import { waitForVerdict } from '../support/faults/fault-table.js';
+import { BASE } from '../support/faults/faults.js';
 import { inSyncReplicas } from '../support/clients/in-sync-replicas.js';
 import { VerifyWatch } from '../support/bed/verify-watch.js';
 import { ZOOKEEPER_FAULTS, PROBE, TOPIC } from '../support/faults/zookeeper-faults.js';
@@ -108,6 +109,17 @@ describeCluster('verify on Kafka 0.8', { hosts: 3, disk: '900m', inventory }, ({
     // V8 lets about 40 MB of garbage accumulate between full collections.
     expect((memory.at(-1) ?? 0) - (memory[1] ?? 0), memory.join(' ')).toBeLessThan(50);
     expect(await watch.stop()).toBe(0);
+  });
+
+  it("has kept the fetch errors after that crash out of the followers' main log", async () => {
+    const count = async (pattern: string, log: string): Promise<number> => {
+      const script = `cat ${BASE}/log/${log}* | grep -cE "$0"`;
+      const followers = await Promise.all([1, 2].map((host) => bed.user(host, ['sh', '-c', script, pattern])));
+      return total(followers.map(({ stdout }) => Number(stdout)));
+    };
+    expect(await count('Error in fetch|Reconnect due to', 'kafka.log')).toBe(0);
+    expect(await count('Error in fetch', 'kafka-fetcher.log')).toBeGreaterThan(0);
+    expect(await count('ReplicaFetcherThread.*Starting', 'kafka.log')).toBeGreaterThan(0);
   });
 
   it.each(ZOOKEEPER_FAULTS.map((fault) => [fault.name, fault] as const))('%s', async (_name, fault) => {

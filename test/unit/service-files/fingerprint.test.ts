@@ -61,8 +61,9 @@ describe('withoutComments', () => {
         .replace('"$JAVA_HOME/bin/java"', '${java}')
         // Neither does class data sharing; see cds.test.ts.
         .replace('${cds}', '')
-        // Nor the logging of a shutdown; see the row of 0.9.0 in cluster/upgrade.test.ts.
-        .replace('shutdownHook=disable\n', '');
+        // Nor the logging of a shutdown and of replica fetchers; see the row of 0.9.0 in cluster/upgrade.test.ts.
+        .replace('shutdownHook=disable\n', '')
+        .replace(/^# Replica fetchers\.[^]*?\n\n/m, '');
       expect(withoutComments(name, template), path).toBe(withoutComments(name, git('show', `${RELEASE}:templates/${path}`)));
     }
   });
