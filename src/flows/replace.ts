@@ -8,14 +8,13 @@ import { changeHostAddress } from '../inventory/text/change-address.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import { rewriteFile } from '../util/replace-file.js';
 import { decideHostReplacement } from './replace/decision.js';
-import { decideQuorumRestore, needsQuorumRestore } from './replace/restore-quorum.js';
+import { reconcileReplacement } from './replace/restore-quorum.js';
 import { verifyDeployedTier, type DeployResult } from './provision/result.js';
 import { SKIP_UNREACHABLE, withConnections } from '../run/connections.js';
 import type { ClusterChangeOptions } from '../run/reconcile/locked-run.js';
 import { observeCluster } from '../run/observe.js';
-import { successOutcome, type Outcome } from '../run/options.js';
-import { reconcile, type Reconciler } from '../run/reconcile/reconcile.js';
-import { withCommandRun, type CommandRunSpec, type Run } from '../run/run.js';
+import type { Outcome } from '../run/options.js';
+import { withCommandRun, type CommandRunSpec } from '../run/run.js';
 import { requireHostsInInventory } from '../run/scope.js';
 import { withParticipants } from '../run/participants.js';
 import { provisionParticipantsOf } from '../registry/flows.js';
@@ -44,27 +43,14 @@ export async function replace(options: ReplaceOptions): Promise<Outcome<DeployRe
       );
     const participants = provisionParticipantsOf({});
     return withParticipants(run, participants, (current) =>
-      runReplacement(current, host, options, decideHostReplacement(host, participants)),
+      reconcileReplacement(
+        current,
+        host,
+        { decide: decideHostReplacement(host, participants), finish: verifyDeployedTier('storage') },
+        options,
+      ),
     );
   });
-}
-
-/** If the metadata quorum is down, restores it first, because planning the new broker requires the replica assignments. */
-async function runReplacement(
-  run: Run,
-  host: HostName,
-  options: ReplaceOptions,
-  replacement: Reconciler<DeployResult>['decide'],
-): Promise<Outcome<DeployResult>> {
-  const finish = verifyDeployedTier('storage');
-  if (needsQuorumRestore(host, await run.observe(run.options))) {
-    const decide: Reconciler<DeployResult>['decide'] = (observation, { connections, options: { signal } }) =>
-      decideQuorumRestore(host, observation, { ...connections.live, signal });
-    if (options.planOnly) return reconcile(run, { decide, finish }, options);
-    await reconcile(run, { restoresQuorum: true, decide, finish: () => successOutcome(run.cluster.name, {}) }, options);
-    return reconcile({ ...run, hasChanged: true }, { decide: replacement, finish }, options);
-  }
-  return reconcile(run, { decide: replacement, finish }, options);
 }
 
 /** Writes the new address to the inventory and returns the host's name, which may have changed with it. */

@@ -9,13 +9,50 @@ import { planQuorum } from '../../plan/plan.js';
 import { instanceHasNoData } from '../../plan/refusals/empty-brokers.js';
 import { unmanagedDataRefusals } from '../../plan/refusals/data.js';
 import { overlappingDirRefusals } from '../../plan/refusals/symlinks.js';
-import { firstNonEmptyRefusals } from '../../errors/app-error.js';
-import type { ReconcileDecision } from '../../run/reconcile/reconcile.js';
+import { AppError, firstNonEmptyRefusals } from '../../errors/app-error.js';
+import { reconcile, type ReconcileDecision, type ReconcileOptions, type Reconciler } from '../../run/reconcile/reconcile.js';
+import { successOutcome, type Outcome } from '../../run/options.js';
+import type { Run } from '../../run/run.js';
 import type { ClusterObservation } from '../../run/observe.js';
 import { omitOtherEmptyHosts } from './other-empty-hosts.js';
 
+/** If the metadata quorum is down, restores it first, because planning the new broker requires the replica assignments. */
+export async function reconcileReplacement<R extends object>(
+  run: Run,
+  host: HostName,
+  replacement: Reconciler<R>,
+  options: ReconcileOptions,
+): Promise<Outcome<R>> {
+  const isDown = needsQuorumRestore(host, await run.observe(run.options));
+  const outcome = isDown ? null : await reconcileUnlessQuorumIsLost(run, host, replacement, options);
+  if (outcome !== null) return outcome;
+  const decide: Reconciler<R>['decide'] = (observation, { connections, options: { signal } }) =>
+    decideQuorumRestore(host, observation, { ...connections.live, signal });
+  if (options.planOnly) return reconcile(run, { ...replacement, decide }, options);
+  await reconcile(run, { restoresQuorum: true, decide, finish: () => successOutcome(run.cluster.name, {}) }, options);
+  return reconcile({ ...run, hasChanged: true }, replacement, options);
+}
+
+/** Null if the plan was refused, before any change, because the quorum is gone by now: its last member leads for a few more seconds. */
+async function reconcileUnlessQuorumIsLost<R extends object>(
+  run: Run,
+  host: HostName,
+  replacement: Reconciler<R>,
+  options: ReconcileOptions,
+): Promise<Outcome<R> | null> {
+  let isLost = false;
+  const decide: Reconciler<R>['decide'] = (observation, current, probing) => {
+    isLost = current.hasChanged !== true && needsQuorumRestore(host, observation);
+    return replacement.decide(observation, current, probing);
+  };
+  return reconcile(run, { ...replacement, decide }, options).catch((error: unknown) => {
+    if (isLost && error instanceof AppError && error.code === 'NOT_READY') return null;
+    throw error;
+  });
+}
+
 /** True if the quorum is down and the new host has an empty quorum member that could restore it. */
-export function needsQuorumRestore(host: HostName, { resolved, facts, metadata }: ClusterObservation): boolean {
+function needsQuorumRestore(host: HostName, { resolved, facts, metadata }: ClusterObservation): boolean {
   const member = quorumMembersOf(resolved).find(({ instance }) => instance.host.name === host);
   return !metadata.ok && member !== undefined && instanceHasNoData(member, facts);
 }
@@ -34,7 +71,7 @@ async function omitStrandedObservers(observation: ClusterObservation, live: Live
  * Plans only the quorum members, then waits for the running brokers to reconnect, because they hold the data to re-replicate.
  * @throws AppError if the disk of a surviving member cannot be read
  */
-export async function decideQuorumRestore(host: HostName, observation: ClusterObservation, live: LiveCluster): Promise<ReconcileDecision> {
+async function decideQuorumRestore(host: HostName, observation: ClusterObservation, live: LiveCluster): Promise<ReconcileDecision> {
   const { resolved, facts } = await omitStrandedObservers(omitOtherEmptyHosts(host, observation), live);
   const members = quorumMembersOf(resolved);
   const planned = planQuorum(resolved, facts);
