@@ -27,12 +27,13 @@ import sys
 config = dict(line.strip().split('=', 1) for line in open(sys.argv.pop(1)) if '=' in line and not line.startswith('#'))
 `;
 
-/** kcat with -c commits records that it has fetched but not printed. Arguments: group, topic, count (0 reads to the end). */
+/** kcat with -c commits records that it has fetched but not printed. Arguments: group, topic, count (0 reads to the end), partitions. */
 const CONSUME = `
-from confluent_kafka import Consumer, KafkaError
-group, topic, count = sys.argv[1:]
+from confluent_kafka import Consumer, KafkaError, TopicPartition
+group, topic, count, *partitions = sys.argv[1:]
 consumer = Consumer({**config, 'group.id': group, 'auto.offset.reset': 'earliest', 'enable.auto.commit': False, 'enable.partition.eof': True})
-consumer.subscribe([topic])
+if partitions: consumer.assign([TopicPartition(topic, int(one)) for one in partitions])
+else: consumer.subscribe([topic])
 read, ended = 0, set()
 while (count == '0' or read < int(count)) and not (ended and len(ended) == len(consumer.assignment())):
     record = consumer.poll(1)
@@ -97,8 +98,8 @@ export class Site {
   }
 
   /** Reads as a member of the group, and commits exactly what it returns. */
-  async consume(group: string, topic: string, count: number): Promise<readonly string[]> {
-    return (await this.python(CONSUME, group, topic, String(count))).split('\n').filter((line) => line !== '');
+  async consume(group: string, topic: string, count: number, partitions: readonly number[] = []): Promise<readonly string[]> {
+    return (await this.python(CONSUME, group, topic, ...[count, ...partitions].map(String))).split('\n').filter((line) => line !== '');
   }
 
   /** Runs one of Kafka's own tools on the host, as the cluster's administrator. @param name as in kafka-NAME.sh, or a class */
