@@ -7,7 +7,16 @@ import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 import { waitUntil } from '../support/runner/wait-until.js';
 import { buildFaultyPlugin, FAULTY_CLASS } from '../support/connect/faulty-plugin.js';
 
-const GROUP = 'shop-reader';
+const [GROUP, LATE_GROUP] = ['shop-reader', 'shop-late'];
+
+/** Writes 12,000 records, whose timestamps span 20 minutes. */
+const PRODUCE_BACKLOG = `
+import time
+from confluent_kafka import Producer
+producer, now = Producer(config), int(time.time() * 1000)
+for i in range(12000): producer.produce('orders-backlog', str(i), timestamp=now - 100 * (12000 - i))
+sys.exit(producer.flush(60))
+`;
 
 const SOURCE = {
   name: 'greeting',
@@ -21,7 +30,8 @@ const SOURCE = {
 
 describeCluster('a pair with a connector', { hosts: 2, generation: KAFKA_4, deploy: 'nothing', timeout: 900_000 }, ({ bed }) => {
   const small = { connect: { heap: '300m' } };
-  const east = new Site(bed, 'east', 1, small, { topics: [{ name: 'orders', partitions: 3 }] });
+  const backlog = { name: 'orders-backlog', partitions: 1 };
+  const east = new Site(bed, 'east', 1, small, { topics: [{ name: 'orders', partitions: 3 }, backlog] });
   const west = new Site(bed, 'west', 2, small, {
     topics: [{ name: 'local', partitions: 1 }],
     users: [{ name: 'shop', read: ['orders*', 'local'], write: ['orders*', 'local'], transactions: ['shop-*'] }],
@@ -66,15 +76,28 @@ describeCluster('a pair with a connector', { hosts: 2, generation: KAFKA_4, depl
   it('fails over', () => failOver(east, west));
 
   it('fails back, and the group has read every record once', async () => {
+    await west.python(PRODUCE_BACKLOG);
+    await west.consume(LATE_GROUP, backlog.name, 1);
     await failOver(west, east);
+    await east.fams.succeed('verify', '--only', 'mirror');
     read.push(...(await east.consume(GROUP, 'orders', 0)));
     expect(read.toSorted()).toEqual(written.toSorted());
-    // The group has just committed its first offset in partition 2, which the mirror translates with its next checkpoint.
-    await waitUntil('a healthy pair', 120_000, async () => (await east.problems()) || true);
+  });
+
+  it('gives the standby the offsets of groups that have read records from before the failback', async () => {
+    expect(await east.consume(LATE_GROUP, backlog.name, 0)).toHaveLength(11_999);
+    expect(await east.problems()).toMatch(/group shop-late: .* would read about 11,?999 records again/);
+    expect(await east.problems()).toMatch(/group shop-reader: has no offsets on the standby for orders\/2/);
+    await east.fams.succeed('provision');
+    await east.fams.succeed('verify', '--only', 'mirror');
+    const offsets = await west.tool('consumer-groups', ['--describe', '--all-groups']);
+    // The columns are the partition, the offset, the log's end and the lag. The end may be a transaction marker.
+    expect(offsets).toMatch(/shop-late +orders-backlog +0 +\d+ +\d+ +[01] /);
+    expect(offsets).toMatch(/shop-reader +orders +2 +\d+ +\d+ +[01] /);
   });
 
   it('names what a wrong unit on the primary deletes on the standby too, before anything changes', async () => {
-    await east.fams.writeInventory({ topics: [{ name: 'orders', partitions: 3, config: { 'retention.ms': '604800' } }] });
+    await east.fams.writeInventory({ topics: [{ name: 'orders', partitions: 3, config: { 'retention.ms': '604800' } }, backlog] });
     const { what, warnings = [] } = await east.fams.fail(2, 'QUESTION_UNANSWERED', 'provision');
     expect(what).toContain('Nothing was changed');
     expect(warnings.filter(({ kind }) => kind === 'deletes-data').map(({ text }) => text)).toEqual([

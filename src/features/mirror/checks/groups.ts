@@ -4,7 +4,7 @@ import { check, ok, okFindingWithAdvice, unknown, warn, CLUSTER_FINDING_TARGET }
 import { conditional, destroys, ops, reads, remedy } from '../../../model/checks/remedy.js';
 import type { Finding } from '../../../model/check.js';
 import { partitionName } from '../../../model/plan/replicas.js';
-import { hasCheckpoints, STALE_GROUP_LIMITS, type GroupStatus } from '../model/groups.js';
+import { ageSecondsOf, hasCheckpoints, isStale, STALE_GROUP_LIMITS, type GroupStatus } from '../model/groups.js';
 import type { PartitionFault } from '../model/member.js';
 import { COMMON, judgeFlow, NOT_RUNNING, notComparedInTime, standbyFileOf } from './source.js';
 import { sumOf } from '../../../util/collections.js';
@@ -27,27 +27,22 @@ function judgeSkip({ name, positions, isActiveOnStandby }: GroupStatus): Finding
   );
 }
 
-function judgeGroup(group: GroupStatus, { warnRecords, warnSeconds }: typeof STALE_GROUP_LIMITS): Finding {
-  const { name, type, missing, lag, positions, acknowledged, unexamined } = group;
+function judgeGroup(group: GroupStatus, limits: typeof STALE_GROUP_LIMITS): Finding {
+  const { name, type, missing, positions, acknowledged, unexamined } = group;
   const [target, isCurrent] = [targetOf(name), hasCheckpoints(type)];
   const update = remedy`MirrorMaker 2 does not copy the offsets of a ${type ?? ''} group. ${conditional(ops.provision)} sets them if they are missing or outdated.`;
   if (missing.length > 0) {
     const message = `has no offsets on the standby for ${formatList(missing.map(({ snapshot }) => partitionName(snapshot)))}`;
-    return warn(
-      target,
-      null,
-      message,
-      isCurrent ? remedy`They follow within a minute. If not, run ${conditional(ops.provision)}.` : update,
-    );
+    const fix = remedy`MirrorMaker 2 copies them within a minute, unless the group reads records from before the last failover. Then run ${conditional(ops.provision)}.`;
+    return warn(target, null, message, isCurrent ? fix : update);
   }
   const reread = sumOf(positions, (one) => one.reread);
-  const seconds = Math.round(positions.reduce((most, { ageMs }) => Math.max(most, ageMs), 0) / 1000);
+  const seconds = ageSecondsOf(group);
   const estimated = unexamined === 0 ? '' : ` (estimated from the offsets in ${pluralize(unexamined, 'partition')})`;
   const message = `its offsets on the standby are ${seconds} s old; it would read about ${pluralize(reread + acknowledged, 'record')} again${estimated}`;
-  const isStale = reread > Math.max(isCurrent ? lag : 0, warnRecords) && seconds > warnSeconds;
-  if (!isCurrent) return (isStale ? warn : okFindingWithAdvice)(target, seconds, message, update);
-  const fix = remedy`Check ${conditional(reads('fams-ops connectors'))} with the standby's inventory, and that the group has no members there.`;
-  return isStale ? warn(target, seconds, message, fix) : ok(target, seconds, message);
+  if (!isCurrent) return (isStale(group, limits) ? warn : okFindingWithAdvice)(target, seconds, message, update);
+  const fix = remedy`Run ${conditional(ops.provision)}, which moves them forward unless the group has members on the standby. If they fall behind again, check ${conditional(reads('fams-ops connectors'))} with the standby's inventory.`;
+  return isStale(group, limits) ? warn(target, seconds, message, fix) : ok(target, seconds, message);
 }
 
 const withFault = (finding: Finding, fault: PartitionFault | undefined): Finding =>

@@ -229,5 +229,14 @@ export async function safeOffsetOf({ snapshot, isKeyed, at }: GroupPosition): Pr
   return offset;
 }
 
-/** Above both, the offsets on the standby count as outdated. */
 export const STALE_GROUP_LIMITS = { warnRecords: 10_000, warnSeconds: 300 };
+
+/** How old the group's offsets on the standby are. */
+export const ageSecondsOf = ({ positions }: GroupStatus): number =>
+  Math.round(positions.reduce((most, { ageMs }) => Math.max(most, ageMs), 0) / 1000);
+
+/** MirrorMaker 2 translates less exactly the more a group lags, so a group with checkpoints may also reread as much as its lag. */
+export function isStale(group: GroupStatus, { warnRecords, warnSeconds } = STALE_GROUP_LIMITS): boolean {
+  const allowed = Math.max(hasCheckpoints(group.type) ? group.lag : 0, warnRecords);
+  return sumOf(group.positions, ({ reread }) => reread) > allowed && ageSecondsOf(group) > warnSeconds;
+}

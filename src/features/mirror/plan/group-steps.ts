@@ -1,19 +1,11 @@
 // The offsets that `provision` commits on the standby, where MirrorMaker 2 sets none or cannot correct them.
 import { escapeInvisibleChars } from '../../../util/text.js';
-import { mapInParallel, sumOf } from '../../../util/collections.js';
+import { mapInParallel } from '../../../util/collections.js';
 import type { GroupWithOffsets, TopicPartitionOffset } from '../../../model/observed.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import { takeSnapshots } from '../model/compare/snapshot.js';
 import { mirrorConfigs } from '../model/connectors.js';
-import {
-  examineGroups,
-  hasCheckpoints,
-  readGroups,
-  safeOffsetOf,
-  STALE_GROUP_LIMITS,
-  type GroupPosition,
-  type GroupStatus,
-} from '../model/groups.js';
+import { examineGroups, isStale, readGroups, safeOffsetOf, type GroupPosition, type GroupStatus } from '../model/groups.js';
 import { linkedTopicsOf, type MirrorPlan } from './plan.js';
 import type { PlannedStep } from './steps.js';
 import { PARALLEL_PARTITIONS, partitionsOf, type PairMember, type Pause } from '../model/member.js';
@@ -53,11 +45,6 @@ async function firstOffsets(
   return missing.map((one) => ({ topic: one.topic, partition: one.partition, offset: first.get(partitionName(one)) ?? 0 }));
 }
 
-const isOutdated = ({ type, positions }: GroupStatus): boolean =>
-  !hasCheckpoints(type) &&
-  sumOf(positions, ({ reread }) => reread) > STALE_GROUP_LIMITS.warnRecords &&
-  positions.some(({ ageMs }) => ageMs > STALE_GROUP_LIMITS.warnSeconds * 1000);
-
 /** These steps follow the other steps of the plan. A group that has members on the standby is left alone. */
 export async function groupSteps(pair: Planned, pause: Pause): Promise<readonly PlannedStep[]> {
   const { primary, standby, topics } = pair;
@@ -77,7 +64,7 @@ export async function groupSteps(pair: Planned, pause: Pause): Promise<readonly 
     // A reset may have moved partitions back that were not examined.
     const isAhead = status.positions.some((one) => one.isAhead);
     const back = isAhead ? await safeOffsets(status.positions, (offset, current) => offset < current) : [];
-    const forward = isOutdated(status) ? await safeOffsets(status.positions, (offset, current) => offset > current) : [];
+    const forward = isStale(status) ? await safeOffsets(status.positions, (offset, current) => offset > current) : [];
     rewinds.push(...commitStep(member, status, back, `move group ${name} back to its first unread record`));
     others.push(...commitStep(member, status, first, `give group ${name} its first offsets`));
     others.push(...commitStep(member, status, forward, `move group ${name} forward to its first unread record`));

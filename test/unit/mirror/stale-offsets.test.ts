@@ -1,0 +1,35 @@
+// MirrorMaker 2 translates no offset before the first record that it has copied, so a group can fall behind on the standby for good.
+import { expect, it } from 'vitest';
+import { idleWorld, ORDERS } from '../../mirror-model/fixtures.js';
+import { succeed } from '../../mirror-model/world.js';
+
+const BACKLOG = 30_000;
+
+it.each([
+  { unread: 0, isStale: true },
+  { unread: 5000, isStale: true },
+  { unread: 16_000, isStale: false },
+])('provision moves a group with $unread unread records forward exactly if verify warns', async ({ unread, isStale }) => {
+  const world = await idleWorld();
+  const { east, west } = world;
+  east.commit('late', ORDERS, 0);
+  await succeed(world.provision(west));
+  for (let i = 0; i < BACKLOG; i++) {
+    world.time += 100;
+    const record = world.newRecord(east, ORDERS);
+    for (const cluster of [east, west]) cluster.log(ORDERS).push({ ...record });
+  }
+  west.workers.offsets.set('orders/0', { ...west.workers.offsets.get('orders/0'), offset: east.readable(ORDERS).at(-1)?.offset ?? 0 });
+  // Without a connection, the simulated mirror translates no offset.
+  west.isCutOff = true;
+  east.commit('late', ORDERS, east.readable(ORDERS).at(-unread - 1)?.offset ?? 0);
+  const finding = async (): Promise<unknown> => (await succeed(world.verify(east))).find(({ target }) => target === 'group late');
+  const unreadOn = (cluster: typeof east): number => cluster.readable(ORDERS, cluster.groups.get('late')?.get('orders/0')).length;
+  const before = unreadOn(west);
+  expect(await finding()).toMatchObject(
+    isStale ? { status: 'warn', fix: expect.stringContaining('fams-ops provision') } : { status: 'ok' },
+  );
+  await succeed(world.provision(east));
+  expect(unreadOn(west)).toBe(isStale ? unreadOn(east) : before);
+  expect(await finding()).toMatchObject({ status: 'ok' });
+});
