@@ -23,13 +23,14 @@ it.each([
   // Without a connection, the simulated mirror translates no offset.
   west.isCutOff = true;
   east.commit('late', ORDERS, east.readable(ORDERS).at(-unread - 1)?.offset ?? 0);
-  const finding = async (): Promise<unknown> => (await succeed(world.verify(east))).find(({ target }) => target === 'group late');
+  const finding = async (): Promise<string> => {
+    const report = (await succeed(world.verify(east))).find(({ target }) => target === 'group late');
+    return `${report?.status ?? 'missing'} ${report?.fix ?? ''}`;
+  };
   const unreadOn = (cluster: typeof east): number => cluster.readable(ORDERS, cluster.groups.get('late')?.get('orders/0')).length;
   const before = unreadOn(west);
-  expect(await finding()).toMatchObject(
-    isStale ? { status: 'warn', fix: expect.stringContaining('fams-ops provision') } : { status: 'ok' },
-  );
+  expect(await finding()).toMatch(isStale ? /^warn Run "fams-ops provision"/ : /^ok/);
   await succeed(world.provision(east));
   expect(unreadOn(west)).toBe(isStale ? unreadOn(east) : before);
-  expect(await finding()).toMatchObject({ status: 'ok' });
+  expect(await finding()).toMatch(/^ok/);
 });
