@@ -230,6 +230,15 @@ describe('kafka.steady', () => {
     expect(judgeLater(later)).toMatchObject([{ status: 'warn', target: 'cluster', message: expect.stringMatching(message) as string }]);
   });
 
+  it.each([
+    ['ok', { leader: 1 }],
+    ['warn', { leader: 1, isr: [1, 2] }],
+    ['warn', { leader: -1 }],
+  ])('is %s if the preferred replica takes over from %j', (status, before) => {
+    const earlier = withCluster(healthy(resolved), 'metadata', read(withPartition(clusterMetadata, 0, before)));
+    expect(brief(reportsOf(kafkaSteady, withCluster(earlier, 'later', read(clusterMetadata)), resolved))).toEqual([`${status} cluster`]);
+  });
+
   it('ignores the order of an ISR, and topics that are created or deleted', () => {
     expect(brief(judgeLater(withPartition(clusterMetadata, 0, { isr: [2, 1, 0] })))).toEqual(['ok cluster']);
     expect(
