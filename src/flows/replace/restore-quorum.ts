@@ -71,7 +71,7 @@ async function omitStrandedObservers(observation: ClusterObservation, live: Live
  * Plans only the quorum members, then waits for the running brokers to reconnect, because they hold the data to re-replicate.
  * @throws AppError if the disk of a surviving member cannot be read
  */
-async function decideQuorumRestore(host: HostName, observation: ClusterObservation, live: LiveCluster): Promise<ReconcileDecision> {
+export async function decideQuorumRestore(host: HostName, observation: ClusterObservation, live: LiveCluster): Promise<ReconcileDecision> {
   const { resolved, facts } = await omitStrandedObservers(omitOtherEmptyHosts(host, observation), live);
   const members = quorumMembersOf(resolved);
   const planned = planQuorum(resolved, facts);
