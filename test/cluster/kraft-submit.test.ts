@@ -12,13 +12,14 @@ import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 import { waitUntil } from '../support/runner/wait-until.js';
 
 const PAGE = readFileSync(new URL('../../docs/spark-applications.md', import.meta.url), 'utf8');
+const SECTION = PAGE.split(/^## /m).find((text) => text.startsWith('Java example for Spark 4')) ?? '';
 const TOPIC = 'user-behavior-topic';
 const TIMEOUT_MS = 300_000;
 
-/** Returns the first code block of the given language on the page. */
+/** Returns the first code block of the given language in the example's section. */
 function block(language: string): string {
-  const [, text] = new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\`$`, 'ms').exec(PAGE) ?? [];
-  if (text === undefined) throw new Error(`docs/spark-applications.md has no ${language} block`);
+  const [, text] = new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\`$`, 'ms').exec(SECTION) ?? [];
+  if (text === undefined) throw new Error(`The example in docs/spark-applications.md has no ${language} block`);
   return text;
 }
 
