@@ -198,9 +198,13 @@ describe('fingerprint', () => {
     const of = (component: 'zookeeper' | 'kafka'): string => {
       const { files, service } = layoutOf(article, component, '192.168.1.1');
       const watched = files.filter(({ path }) => service.watched.includes(path));
-      // Another way to name the same Java restarts nothing; see java-home.test.ts.
       const asReleased = (text: string): string =>
-        text.replace(/^JAVA_HOME=.*\nexport JAVA_HOME\n/m, '').replace('"$JAVA_HOME/bin/java"', `${JAVA_17.home}/bin/java`);
+        text
+          // Another way to name the same Java restarts nothing; see java-home.test.ts.
+          .replace(/^JAVA_HOME=.*\nexport JAVA_HOME\n/m, '')
+          .replace('"$JAVA_HOME/bin/java"', `${JAVA_17.home}/bin/java`)
+          // Neither does the logging of replica fetchers; see the row of 0.9.0 in cluster/upgrade.test.ts.
+          .replace(/^# Replica fetchers\.[^]*?\n\n/m, '');
       return fingerprintFiles(watched.map(({ path, text }) => ({ path, text: withoutComments(path, asReleased(text)) })));
     };
     expect(of('zookeeper')).toBe('31cb22a760aea0f34f56569185f6380f5b456fbd540446fd792dbf40e0399fd0');
