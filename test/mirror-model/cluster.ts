@@ -3,7 +3,7 @@ import { CHECKPOINTS_TOPIC, MIRROR_TOPICS } from '../../src/features/mirror/mode
 import type { PairMember, RecordDigest, MemberState } from '../../src/features/mirror/model/member.js';
 import { AppError } from '../../src/errors/app-error.js';
 import type { Acl } from '../../src/model/acls.js';
-import type { Topic } from '../../src/model/cluster.js';
+import type { Cluster, Topic } from '../../src/model/cluster.js';
 import type { ConsumerGroupType } from '../../src/model/groups.js';
 import type { MirrorRecord, SavedComparison } from '../../src/features/mirror/model/state.js';
 import type { GroupWithOffsets } from '../../src/model/observed.js';
@@ -45,6 +45,7 @@ export class SimulatedCluster {
   /** The inventory. */
   mirror: PairMember['cluster']['mirror'];
   declared: readonly Topic[] = [];
+  thresholds: Cluster['thresholds'] = {};
   sinkGroups: readonly string[] = [];
   defaults: Config = {
     'cleanup.policy': 'delete',

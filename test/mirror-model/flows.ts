@@ -39,11 +39,11 @@ export interface Command {
 
 const BASE = kraftCluster({ hosts: ['127.0.0.1'] });
 
-function resolvedOf({ name, declared, mirror, stored }: SimulatedCluster): ResolvedCluster {
+function resolvedOf({ name, declared, thresholds, mirror, stored }: SimulatedCluster): ResolvedCluster {
   const recorded = stored === null ? {} : { mirror: { record: stored, revision: 1, outdated: [] } };
   return {
     ...BASE.resolved,
-    cluster: { ...BASE.resolved.cluster, name, file: `${name}.yaml`, topics: declared, ...(mirror && { mirror }) },
+    cluster: { ...BASE.resolved.cluster, name, file: `${name}.yaml`, topics: declared, thresholds, ...(mirror && { mirror }) },
     ...recorded,
     featureResources: mirrorResourcesOf(recorded),
   };

@@ -136,3 +136,18 @@ describe.each([
     expect([...(await new History(seed).run(steps)).seen.keys()]).toContain(outcome);
   });
 });
+
+describe('after a truncation of the primary', () => {
+  const provisionPrimary: Step = { ...PROVISION, onStandby: false };
+  const start = [consume('joins', 1), provisionPrimary];
+
+  it.each([0, 13])('provision moves no group past its unread records, with seed %i', async (seed) => {
+    const steps: Step[] = [...start, consume('joins', 8), { kind: 'truncate', topic: 'orders', count: 4, regrows: 9 }, HEAL];
+    await expect(new History(seed).run([...steps, provisionPrimary])).resolves.toBeInstanceOf(History);
+  });
+
+  it('provision moves a group that was reset to the second copy of its records', async () => {
+    const steps: Step[] = [...start, consume('joins', -1), { kind: 'truncate', topic: 'orders-sized', count: 7, regrows: 6 }];
+    await expect(new History(1_699_256_161).run(steps)).resolves.toBeInstanceOf(History);
+  });
+});

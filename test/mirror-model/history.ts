@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { FailoverReport } from '../../src/features/mirror/flows/failover/decision.js';
 import { AppError } from '../../src/errors/app-error.js';
-import { partitionName } from '../../src/model/plan/replicas.js';
+import { partitionName, type PartitionId } from '../../src/model/plan/replicas.js';
 import type { SimulatedCluster } from './cluster.js';
 import { applyEvent, GROUP_TYPES, setUpTopics, type WorldEvent } from './events.js';
 import type { Report } from './flows.js';
@@ -32,6 +32,8 @@ export class History extends Oracle {
     super(new World(seed));
     this.world.producesOn = this.live;
     if (seed % 2 === 1) this.world.recordBytes = 300_000;
+    // With the default limits, no group of such a short history would be moved forward.
+    if (seed % 4 < 2) this.live.thresholds = this.standby.thresholds = { 'mirror.groups': { warnRecords: 0, warnSeconds: 0 } };
     setUpTopics(this.world);
   }
 
@@ -150,6 +152,9 @@ export class History extends Oracle {
     const writable = live.partitions().filter((one) => world.isWritable(live, one.topic) && live.readable(one).length > 0);
     const policies = (): string => JSON.stringify(live.partitions().filter(({ topic }) => this.isKeyed(topic)));
     const before = policies();
+    // An old primary brings its own offsets into the pair, which `verify` judges.
+    const linked = this.linkedPartitions();
+    const skipping = this.skippingGroups(linked);
     const result = await world.provision(cluster, fault, (world.east.mirror ?? world.west.mirror) === undefined ? ['unblock-writes'] : []);
     if (result instanceof AppError) this.judgeAdvice(JSON.stringify(result.toDocument()));
     assert.deepEqual(
@@ -158,7 +163,18 @@ export class History extends Oracle {
       'provision has blocked the live cluster',
     );
     if (before !== '[]') assert.equal(policies(), before, 'provision has reset a config of the live cluster');
+    assert.deepEqual(
+      this.skippingGroups(linked).filter((one) => !skipping.includes(one)),
+      [],
+      'provision has moved a group past its unread records',
+    );
     if (fault !== null) this.heal();
+  }
+
+  private skippingGroups(partitions: readonly PartitionId[]): readonly string[] {
+    return [...this.live.groups.keys()].flatMap((group) =>
+      partitions.filter((one) => this.skipped(group, one).length > 0).map((one) => `${group} in ${partitionName(one)}`),
+    );
   }
 
   private async failOver(fault: Fault | null): Promise<void> {
@@ -261,6 +277,8 @@ export class History extends Oracle {
     for (const cluster of [live, standby])
       cluster.declared = cluster.declared.map((topic) => ({ ...topic, config: {} })).filter(({ name }) => name !== 'orders');
     [live.mirror, standby.mirror] = [undefined, { from: `${live.name}.yaml`, topics: MIRROR_TOPICS }];
+    // A safe offset allows for the records in flight, so no remedy meets limits of 0.
+    live.thresholds = standby.thresholds = {};
     let problems: readonly Report[] = [];
     for (let round = 0; round < 5; round++) {
       const result = await world.provision(standby);

@@ -29,6 +29,8 @@ export class MirrorMaker {
   /** The translated offsets, by group and partition name. They are committed again and again, until their topic is deleted. */
   readonly checkpoints = new Map<string, Map<string, number>>();
   private readonly checkpointed = new Set<string>();
+  /** Only the offsets of these records can be translated, and so none from before a failover. */
+  private readonly copiedIds = new Set<number>();
   /** MirrorMaker 2's own connector lists the partitions only when it starts. */
   private hasTasks = true;
   private isStarting = false;
@@ -118,6 +120,7 @@ export class MirrorMaker {
       const stored = this.offsets.get(name);
       this.offsets.set(name, isOurs(config) ? advance(stored, { ...record, offset }, source, tombstoneMs, now) : { offset });
       this.cluster.log(one).push({ ...record, cleanedAt: undefined });
+      this.copiedIds.add(record.id);
     }
     this.cluster.log(one).push(marker(now));
   }
@@ -134,7 +137,8 @@ export class MirrorMaker {
           .readable(one)
           .filter(({ offset }) => offset < (offsets.get(name) ?? 0))
           .at(-1 - pick(3));
-        const anchor = last === undefined ? -1 : cluster.log(one).entries.findIndex(({ id }) => id === last.id);
+        const anchor =
+          last === undefined || !this.copiedIds.has(last.id) ? -1 : cluster.log(one).entries.findIndex(({ id }) => id === last.id);
         const known = this.checkpoints.get(group) ?? new Map<string, number>();
         if (anchor >= 0) this.checkpoints.set(group, known.set(name, anchor + 1));
         const translated = known.get(name);

@@ -3,18 +3,19 @@ import { expect, it } from 'vitest';
 import { idleWorld, ORDERS } from '../../mirror-model/fixtures.js';
 import { succeed } from '../../mirror-model/world.js';
 
-const BACKLOG = 30_000;
-
 it.each([
-  { unread: 0, isStale: true },
-  { unread: 5000, isStale: true },
-  { unread: 16_000, isStale: false },
-])('provision moves a group with $unread unread records forward exactly if verify warns', async ({ unread, isStale }) => {
+  { backlog: 30_000, unread: 0, limits: {}, isStale: true },
+  { backlog: 30_000, unread: 5000, limits: {}, isStale: true },
+  { backlog: 30_000, unread: 16_000, limits: {}, isStale: false },
+  { backlog: 500, unread: 0, limits: {}, isStale: false },
+  { backlog: 500, unread: 0, limits: { warnRecords: 100, warnSeconds: 30 }, isStale: true },
+])('provision moves a group forward exactly if verify warns: %j', async ({ backlog, unread, limits, isStale }) => {
   const world = await idleWorld();
   const { east, west } = world;
+  east.thresholds = { 'mirror.groups': limits };
   east.commit('late', ORDERS, 0);
   await succeed(world.provision(west));
-  for (let i = 0; i < BACKLOG; i++) {
+  for (let i = 0; i < backlog; i++) {
     world.time += 100;
     const record = world.newRecord(east, ORDERS);
     for (const cluster of [east, west]) cluster.log(ORDERS).push({ ...record });

@@ -4,7 +4,7 @@ import { check, ok, okFindingWithAdvice, unknown, warn, CLUSTER_FINDING_TARGET }
 import { conditional, destroys, ops, reads, remedy } from '../../../model/checks/remedy.js';
 import type { Finding } from '../../../model/check.js';
 import { partitionName } from '../../../model/plan/replicas.js';
-import { ageSecondsOf, hasCheckpoints, isStale, STALE_GROUP_LIMITS, type GroupStatus } from '../model/groups.js';
+import { ageSecondsOf, hasCheckpoints, isStale, STALE_GROUP_LIMITS, type GroupStatus, type StaleGroupLimits } from '../model/groups.js';
 import type { PartitionFault } from '../model/member.js';
 import { COMMON, judgeFlow, NOT_RUNNING, notComparedInTime, standbyFileOf } from './source.js';
 import { sumOf } from '../../../util/collections.js';
@@ -27,7 +27,7 @@ function judgeSkip({ name, positions, isActiveOnStandby }: GroupStatus): Finding
   );
 }
 
-function judgeGroup(group: GroupStatus, limits: typeof STALE_GROUP_LIMITS): Finding {
+function judgeGroup(group: GroupStatus, limits: StaleGroupLimits): Finding {
   const { name, type, missing, positions, acknowledged, unexamined } = group;
   const [target, isCurrent] = [targetOf(name), hasCheckpoints(type)];
   const update = remedy`MirrorMaker 2 does not copy the offsets of a ${type ?? ''} group. ${conditional(ops.provision)} sets them if they are missing or outdated.`;

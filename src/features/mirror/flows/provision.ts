@@ -15,6 +15,7 @@ import { isInPair } from './peer.js';
 import { hasBrokers, PairReader, type ReadPair } from './pair-reader.js';
 import { pauseOf, waitOf } from './member/member.js';
 import { applyMirrorStep } from '../live/steps.js';
+import { forwardLimitsOf } from '../model/groups.js';
 import { groupSteps } from '../plan/group-steps.js';
 import { NO_MIRROR_PLAN, observePair, planMirror, previewMirror, type MirrorPlan, type ObservedPair } from '../plan/plan.js';
 import { planMirrorRemoval, type PlannedStep } from '../plan/steps.js';
@@ -206,11 +207,12 @@ async function planOf({ own, peer, peerCluster }: ReadPair, run: PlanningRun): P
 }
 
 /** An offline partition or a damaged log of either cluster must not prevent the earlier stages, which may repair it. */
-async function planOrDefer(observed: ObservedPair, { dependencies, options }: PlanningRun): Promise<MirrorPlan> {
+async function planOrDefer(observed: ObservedPair, { cluster, dependencies, options }: PlanningRun): Promise<MirrorPlan> {
   let plan: MirrorPlan | undefined;
   try {
     plan = await planMirror(observed);
-    const groups = plan.pair === undefined ? [] : await groupSteps(plan.pair, pauseOf(dependencies.clock, options.signal));
+    const pause = pauseOf(dependencies.clock, options.signal);
+    const groups = plan.pair === undefined ? [] : await groupSteps(plan.pair, forwardLimitsOf(cluster), pause);
     return { ...plan, rest: [...(await withStandbyLosses(plan)), ...groups] };
   } catch (error) {
     options.signal.throwIfAborted();

@@ -1,6 +1,7 @@
 // Compares where each group would continue on the standby with where it is on the primary, by the records at both offsets.
 import { isCompacted } from '../../../model/queries/topics.js';
 import { groupBy, mapInParallel, sumOf } from '../../../util/collections.js';
+import type { Cluster } from '../../../model/cluster.js';
 import type { ConsumerGroupType } from '../../../model/groups.js';
 import type { GroupWithOffsets } from '../../../model/observed.js';
 import { partitionName } from '../../../model/plan/replicas.js';
@@ -213,30 +214,52 @@ export async function examineGroups(
 
 const MAX_COUNTED = 1_000_000;
 
-/** An offset of the standby at or before the group's first unread record: it leaves at least as many records as the group has unread. */
+/**
+ * An offset of the standby at or before the group's first unread record. It leaves at least as many records as the group has unread, and
+ * more if the standby has records among them that the primary has lost.
+ */
 export async function safeOffsetOf({ snapshot, isKeyed, at }: GroupPosition): Promise<number> {
   const { primary, standby, inFlightEnd } = snapshot;
   let unread = Math.max(0, inFlightEnd - at);
   if (unread > MAX_COUNTED) return standby.first;
+  let sought: RecordDigest | undefined;
   // The standby may still have records that compaction has removed on the primary, so their offsets count.
   if (!isKeyed) {
     unread = 0;
-    for await (const records of survivingRecordsIn({ ...primary, first: at, end: inFlightEnd }, snapshot)) unread += records.length;
+    for await (const records of survivingRecordsIn({ ...primary, first: at, end: inFlightEnd }, snapshot)) {
+      sought ??= records.find(({ offset }) => offset < primary.end);
+      unread += records.length;
+    }
   }
   const log = new BackwardLog(standby, snapshot, Infinity);
   let offset = standby.end;
-  for (; unread > 0 && (log.hasRecords || (await log.fill())); unread -= 1) offset = log.take()?.offset ?? offset;
+  for (let taken = 0; (taken < unread || sought !== undefined) && (log.hasRecords || (await log.fill())); taken += 1) {
+    if (taken > MAX_COUNTED) return standby.first;
+    const record = log.take();
+    if (record?.digest === sought?.digest) sought = undefined;
+    offset = record?.offset ?? offset;
+  }
   return offset;
 }
 
 export const STALE_GROUP_LIMITS = { warnRecords: 10_000, warnSeconds: 300 };
+export type StaleGroupLimits = typeof STALE_GROUP_LIMITS;
+
+/** `provision` is the remedy of `mirror.groups`, so it follows lower limits of that check. Higher ones only silence the check. */
+export function forwardLimitsOf({ thresholds }: Pick<Cluster, 'thresholds'>): StaleGroupLimits {
+  const { warnRecords, warnSeconds } = { ...STALE_GROUP_LIMITS, ...thresholds['mirror.groups'] };
+  return {
+    warnRecords: Math.min(warnRecords, STALE_GROUP_LIMITS.warnRecords),
+    warnSeconds: Math.min(warnSeconds, STALE_GROUP_LIMITS.warnSeconds),
+  };
+}
 
 /** How old the group's offsets on the standby are. */
 export const ageSecondsOf = ({ positions }: GroupStatus): number =>
   Math.round(positions.reduce((most, { ageMs }) => Math.max(most, ageMs), 0) / 1000);
 
 /** MirrorMaker 2 translates less exactly the more a group lags, so a group with checkpoints may also reread as much as its lag. */
-export function isStale(group: GroupStatus, { warnRecords, warnSeconds } = STALE_GROUP_LIMITS): boolean {
+export function isStale(group: GroupStatus, { warnRecords, warnSeconds }: StaleGroupLimits): boolean {
   const allowed = Math.max(hasCheckpoints(group.type) ? group.lag : 0, warnRecords);
   return sumOf(group.positions, ({ reread }) => reread) > allowed && ageSecondsOf(group) > warnSeconds;
 }

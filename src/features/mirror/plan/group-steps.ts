@@ -5,7 +5,15 @@ import type { GroupWithOffsets, TopicPartitionOffset } from '../../../model/obse
 import { partitionName } from '../../../model/plan/replicas.js';
 import { takeSnapshots } from '../model/compare/snapshot.js';
 import { mirrorConfigs } from '../model/connectors.js';
-import { examineGroups, isStale, readGroups, safeOffsetOf, type GroupPosition, type GroupStatus } from '../model/groups.js';
+import {
+  examineGroups,
+  isStale,
+  readGroups,
+  safeOffsetOf,
+  type GroupPosition,
+  type GroupStatus,
+  type StaleGroupLimits,
+} from '../model/groups.js';
 import { linkedTopicsOf, type MirrorPlan } from './plan.js';
 import type { PlannedStep } from './steps.js';
 import { PARALLEL_PARTITIONS, partitionsOf, type PairMember, type Pause } from '../model/member.js';
@@ -20,13 +28,13 @@ const commitStep = (
 ): readonly PlannedStep[] =>
   offsets.length === 0 ? [] : [{ member, step: { kind: 'commit', group: name, ...(type && { type }), offsets }, summary }];
 
-async function safeOffsets(
-  positions: readonly GroupPosition[],
-  isWanted: (offset: number, current: number) => boolean,
+async function safeOffsets<P extends GroupPosition>(
+  positions: readonly P[],
+  isWanted: (offset: number, position: P) => boolean,
 ): Promise<readonly TopicPartitionOffset[]> {
   const all = await mapInParallel(positions, PARALLEL_PARTITIONS, async (one) => {
     const [{ topic, partition }, offset] = [one.snapshot, await safeOffsetOf(one)];
-    return isWanted(offset, one.copyAt) ? [{ topic, partition, offset }] : [];
+    return isWanted(offset, one) ? [{ topic, partition, offset }] : [];
   });
   return all.flat();
 }
@@ -46,7 +54,7 @@ async function firstOffsets(
 }
 
 /** These steps follow the other steps of the plan. A group that has members on the standby is left alone. */
-export async function groupSteps(pair: Planned, pause: Pause): Promise<readonly PlannedStep[]> {
+export async function groupSteps(pair: Planned, limits: StaleGroupLimits, pause: Pause): Promise<readonly PlannedStep[]> {
   const { primary, standby, topics } = pair;
   const { member } = standby;
   if (standby.connectors === null || member.record()?.role === 'primary') return [];
@@ -63,8 +71,10 @@ export async function groupSteps(pair: Planned, pause: Pause): Promise<readonly 
     const first = [...(await firstOffsets(group, copy, examined, pair)), ...(await safeOffsets(status.missing, () => true))];
     // A reset may have moved partitions back that were not examined.
     const isAhead = status.positions.some((one) => one.isAhead);
-    const back = isAhead ? await safeOffsets(status.positions, (offset, current) => offset < current) : [];
-    const forward = isStale(status) ? await safeOffsets(status.positions, (offset, current) => offset > current) : [];
+    const back = isAhead ? await safeOffsets(status.positions, (offset, one) => offset < one.copyAt) : [];
+    // A position that seems ahead can precede a second copy of its records, which the mirror makes after a truncation.
+    const candidates = isStale(status, limits) ? status.positions : status.positions.filter((one) => one.isAhead && !one.isKeyed);
+    const forward = await safeOffsets(candidates, (offset, one) => offset > one.copyAt);
     rewinds.push(...commitStep(member, status, back, `move group ${name} back to its first unread record`));
     others.push(...commitStep(member, status, first, `give group ${name} its first offsets`));
     others.push(...commitStep(member, status, forward, `move group ${name} forward to its first unread record`));
