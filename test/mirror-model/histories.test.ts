@@ -150,4 +150,10 @@ describe('after a truncation of the primary', () => {
     const steps: Step[] = [...start, consume('joins', -1), { kind: 'truncate', topic: 'orders-sized', count: 7, regrows: 6 }];
     await expect(new History(1_699_256_161).run(steps)).resolves.toBeInstanceOf(History);
   });
+
+  it('a failover is refused if a topic at its retention.bytes was copied twice', async () => {
+    const truncate: Step = { kind: 'truncate', topic: 'orders-sized', count: 1, regrows: 0 };
+    const { seen } = await new History(0).run([truncate, consume('billing', 1), VERIFY, FAILOVER]);
+    expect([...seen.keys()]).toContain('failover refused with DATA_REFUSED');
+  });
 });

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { FailoverReport } from '../../src/features/mirror/flows/failover/decision.js';
 import { AppError } from '../../src/errors/app-error.js';
-import { partitionName, type PartitionId } from '../../src/model/plan/replicas.js';
+import { partitionName } from '../../src/model/plan/replicas.js';
 import type { SimulatedCluster } from './cluster.js';
 import { applyEvent, GROUP_TYPES, setUpTopics, type WorldEvent } from './events.js';
 import type { Report } from './flows.js';
@@ -171,12 +171,6 @@ export class History extends Oracle {
     if (fault !== null) this.heal();
   }
 
-  private skippingGroups(partitions: readonly PartitionId[]): readonly string[] {
-    return [...this.live.groups.keys()].flatMap((group) =>
-      partitions.filter((one) => this.skipped(group, one).length > 0).map((one) => `${group} in ${partitionName(one)}`),
-    );
-  }
-
   private async failOver(fault: Fault | null): Promise<void> {
     const { world, live: old, standby: target } = this;
     if (target.stored?.role !== 'standby' || old.stored?.role !== 'primary' || old.stored.epoch !== target.stored.epoch) return;
@@ -211,14 +205,6 @@ export class History extends Oracle {
       [],
       'a failover leaves changes for provision',
     );
-  }
-
-  /** A config that the standby declares keeps its current value, because only `provision` applies an edit of the inventory. */
-  private configAfterFailover(topic: string): Readonly<Record<string, string>> {
-    const { live, standby } = this;
-    const declared = standby.declared.find(({ name }) => name === topic)?.config ?? {};
-    const own = standby.topics.has(topic) ? Object.entries(standby.effectiveConfigOf(topic)).filter(([key]) => key in declared) : [];
-    return { ...live.effectiveConfigOf(topic), ...declared, ...Object.fromEntries(own) };
   }
 
   private judgeFailover(

@@ -73,4 +73,18 @@ export class Oracle {
     const offered = new Set(this.unread(this.standby, group, one).map(({ id }) => id));
     return this.unread(this.live, group, one).filter(({ id }) => passed.has(id) && !offered.has(id));
   }
+
+  skippingGroups(partitions: readonly PartitionId[]): readonly string[] {
+    return [...this.live.groups.keys()].flatMap((group) =>
+      partitions.filter((one) => this.skipped(group, one).length > 0).map((one) => `${group} in ${partitionName(one)}`),
+    );
+  }
+
+  /** A config that the standby declares keeps its current value, because only `provision` applies an edit of the inventory. */
+  configAfterFailover(topic: string): Readonly<Record<string, string>> {
+    const { live, standby } = this;
+    const declared = standby.declared.find(({ name }) => name === topic)?.config ?? {};
+    const own = standby.topics.has(topic) ? Object.entries(standby.effectiveConfigOf(topic)).filter(([key]) => key in declared) : [];
+    return { ...live.effectiveConfigOf(topic), ...declared, ...Object.fromEntries(own) };
+  }
 }

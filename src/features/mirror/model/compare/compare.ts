@@ -65,6 +65,8 @@ function expiryOf({ pair, topic }: Subject): Reading['isExpired'] {
 /** Whether a purge by Kafka Streams or retention.bytes, which leaves at least that many, explains why this cluster has deleted more. */
 async function mayBeShorter({ topic }: Subject, snapshot: PartitionSnapshot, which: 'primary' | 'standby'): Promise<boolean> {
   if (which === 'primary' && isRepartitionTopic(topic.name)) return true;
+  // The primary has deleted nothing, so the standby's older records are a first copy from before the truncation.
+  if (which === 'primary' && snapshot.primary.first === 0 && snapshot.position?.truncatedAt !== undefined) return false;
   const { bytes } = retentionOfTopic(topic);
   return bytes !== null && offsetOf(await snapshot[which].member.logBytes([snapshot]), snapshot) >= bytes;
 }
