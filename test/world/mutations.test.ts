@@ -37,10 +37,12 @@ describe('the simulation detects that', () => {
     const { shapeOf, runTrial } = await loadMutant(mutant, index);
     // Kafka 4 mutants set their own shape; all others run on Kafka 0.8.
     const zooKeeperShape = (of: number): Shape => (shapeOf(of) === 'kraft' ? 'three' : shapeOf(of));
-    let failure: string | null = null;
+    let failure = '';
     let seed = 0;
-    for (; seed < MAX_SEEDS && failure === null; seed++) ({ failure } = await runTrial(seed, { shape: zooKeeperShape(seed), ...mutant }));
-    if (process.env['WORLD_SEEDS'] !== undefined) console.log(`${mutant.name}: seed ${seed - 1}: ${failure ?? 'nothing'}`);
+    // A broken guard can cause other violations too, and every new chapter changes which of them comes first.
+    for (; seed < MAX_SEEDS && !mutant.reported.test(failure); seed++)
+      failure = (await runTrial(seed, { shape: zooKeeperShape(seed), ...mutant })).failure ?? failure;
+    if (process.env['WORLD_SEEDS'] !== undefined) console.log(`${mutant.name}: seed ${seed - 1}: ${failure}`);
     expect(failure).toMatch(mutant.reported);
   });
 });

@@ -73,7 +73,7 @@ export const STOPS: readonly Mutant[] = [
     name: 'services started by another run are not awaited',
     file: 'plan/readiness-gates.ts',
     functions: { gatesForStartingServices: '() => []' },
-    reported: /provision failed without any fault|no broker is registered|is unavailable and cannot receive replicas/,
+    reported: /provision failed without any fault|is unavailable and cannot receive replicas/,
     chapters: ['immediate rerun'],
   },
   {
