@@ -1,5 +1,5 @@
 # checkpoint-copy.sh DIRECTORY: pins the checkpoint of a query with hard links, while it may be running. Describes it, lists its files and
-# prints `end`. Then reads the names of files from stdin, and prints them as a tar archive.
+# prints `end`. Then reads the names of files from stdin, and prints them as a series of tar archives.
 # requires: placing checkpoint-functions
 cd "$1" || exit 1
 part ./copy
@@ -24,7 +24,16 @@ describe "$part"
 (cd "$part" && find . -type f ! -name '.*' -exec stat -c 'file %s %Y %n' {} +) || exit 1
 echo end
 cat >"$part/.names" || exit 1
-[ -s "$part/.names" ] || exit 0
+
+# Not every BusyBox has tar -T.
+archive() {
+  while IFS= read -r name; do
+    set -- "$@" "$name"
+    [ $# -lt 200 ] || { tar -c -f - "$@"; set --; }
+  done
+  [ $# = 0 ] || tar -c -f - "$@"
+}
+
 # GNU tar also fails for a file whose other link Spark deletes, or that is still being written. Any other message is an error.
-{ problems=$(cd "$part" && tar -c -f - -T .names 2>&1 >&3 | grep -v 'file changed as we read it'); } 3>&1
+{ problems=$(cd "$part" && archive <.names 2>&1 >&3 | grep -v 'file changed as we read it'); } 3>&1
 [ -z "$problems" ] || { echo "$problems" >&2 && exit 1; }

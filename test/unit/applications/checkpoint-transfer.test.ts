@@ -105,6 +105,15 @@ describe.each(SHELLS)('%s', { timeout: 120_000 }, (shell) => {
     expect(await save()).toBe(statSync(`${query}/offsets/2`).size + 'delta'.length);
   });
 
+  it.each([200, 450])('copies %i files, which take more than one archive', async (count) => {
+    await save();
+    const names = Array.from({ length: count }, (_, i) => `state/0/0/left-keyWithIndexToValue/SSTs/${i}.sst`);
+    for (const name of names) write(`${query}/${name}`, name);
+    await save();
+    const { queries } = await site.stage(await site.read(), newestFiles);
+    expect(names.map((name) => readFileSync(`${queries[0]?.location}/${name}`, 'utf8'))).toEqual(names);
+  });
+
   it('refuses a checkpoint that lacks a state file, or has an unknown format', async () => {
     rmSync(`${query}/state/0/0/1.delta`);
     await expect(save()).rejects.toThrow('lacks version 1 of state/0/0');

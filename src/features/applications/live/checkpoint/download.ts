@@ -75,11 +75,12 @@ async function* copyQuery(access: HostAccess, query: StoredQuery, isKnown: IsKno
   }
 }
 
-/** Skips the entries with long names, because the files come in the requested order. @returns the file's size */
+/** Skips the end of an archive, and the entries with long names, because the files come in the requested order. @returns the file's size */
 async function readHeader(access: HostAccess, stream: ScriptStream, name: string): Promise<number> {
   const { Header } = await import('tar');
   for (;;) {
-    const { type, path = '', size = 0, cksumValid } = new Header(await buffer(stream.bytes(TAR_BLOCK)));
+    const { type, path = '', size = 0, cksumValid, nullBlock } = new Header(await buffer(stream.bytes(TAR_BLOCK)));
+    if (nullBlock) continue;
     if (cksumValid && type === 'File' && name.startsWith(path)) return size;
     if (!cksumValid || !['NextFileHasLongPath', 'ExtendedHeader'].includes(type))
       throw checkpointError(access, `${access.session.host} could not read the file ${name} of a checkpoint`);
