@@ -72,7 +72,8 @@ function sharedPathOf(action: Action, other: Layout | undefined, host: HostFacts
   // The deployed list, because the inventory may have changes for that service too.
   const list = other && host.files[`${other.service.base}/bin/${other.service.component}.watched`];
   const mayWatch = (file: string): boolean => list?.kind !== 'file' || list.text?.split('\n').includes(file) !== false;
-  if (action.kind === 'bundle') return mayWatch(action.use.digestFile) ? path : undefined;
+  if (action.kind === 'bundle')
+    return (host.bundles[path]?.kind ?? 'absent') !== 'absent' && mayWatch(action.use.digestFile) ? path : undefined;
   if (action.kind === 'secret') return host.secrets[path]?.kind === 'there' ? path : undefined;
   const isUsed = mayWatch(path) || other?.files.some((file) => file.path === path) === true;
   return isUsed && host.files[path]?.kind === 'file' ? path : undefined;
