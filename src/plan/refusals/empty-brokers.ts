@@ -43,7 +43,7 @@ export function emptyBrokerRefusals(
   return empty.flatMap((broker) =>
     firstNonEmptyRefusals(
       undeclared.includes(broker) ? replacedHostRefusals(broker, metadata.value) : [],
-      lastReplicaRefusals(broker, metadata.value),
+      lastReplicaRefusals(broker, facts, metadata.value),
     ),
   );
 }
@@ -83,8 +83,13 @@ export function checkBrokerIdNotInUse({ instance: { host, id } }: PlacedInstance
 }
 
 /** Refuses an empty broker that was the last in-sync replica: it would become leader, and followers with longer logs would halt. */
-function lastReplicaRefusals({ instance: { host, id } }: PlacedInstance, metadata: ClusterMetadata): readonly AppError[] {
-  const partitions = partitionsInSyncOnlyOn([id], metadata).map(partitionName);
+function lastReplicaRefusals(broker: PlacedInstance, facts: FactsByHost, metadata: ClusterMetadata): readonly AppError[] {
+  const { host, id } = broker.instance;
+  const isRunning = facts.get(host.name)?.services[KAFKA_COMPONENT]?.state === 'running' && !isUnprovisioned(broker, facts);
+  // A running broker may have got its first partition after its directories were listed.
+  const partitions = partitionsInSyncOnlyOn([id], metadata)
+    .filter(({ leader, replicas }) => !(isRunning && leader === id && replicas.length === 1))
+    .map(partitionName);
   if (partitions.length === 0) return [];
   const problem =
     `Broker ${id} on ${host.name} is empty but was the last in-sync replica of ${pluralize(partitions.length, 'partition')} (${formatList(partitions, 3)}). ` +
