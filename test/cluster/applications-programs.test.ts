@@ -84,10 +84,13 @@ describeCluster(
       const first = await fams.fail(1, 'SERVICE_FAILED', 'launch');
       expect([first.what, ...first.todo].join()).toMatch(/:9092.*SPRING_CONFIG_ADDITIONAL_LOCATION: '\$\{FAMS_OPS_KAFKA_SPRING\}'/s);
       await declare(mailer, push, billing);
-      expect((await fams.fail(1, 'SERVICE_FAILED', 'launch')).todo.join()).toContain("In the user etl, add 'invoices' to groups");
+      const fix = (await fams.fail(1, 'SERVICE_FAILED', 'launch')).todo.join();
+      expect(fix).toMatch(/In the user etl, add 'invoices' to groups.*"fams-ops provision" and "fams-ops (launch|restart billing)"/);
       groups.push('invoices');
       await declare(mailer, push, billing);
       await fams.succeed('provision');
+      // Spring exits with 0 after the denial, and launch does not start an application that has finished.
+      if (fix.includes('restart billing')) await fams.succeedDespite(CRASHES, 'restart', 'billing');
       await fams.succeedDespite(CRASHES, 'launch');
       await expectCopies(ALL);
     });
