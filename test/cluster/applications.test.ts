@@ -32,7 +32,10 @@ describeCluster(
           timeout: 60_000,
         })
         .toMatch(/^0(,0)*$/);
-      expect((await fams.succeed('applications')).result.applications).toMatchObject([{ name: 'totals', state: 'running', lag: 0 }]);
+      // The launcher writes its state after it has committed the offsets.
+      await expect
+        .poll(async () => (await fams.succeed('applications')).result.applications, { timeout: 60_000 })
+        .toMatchObject([{ name: 'totals', state: 'running', lag: 0 }]);
     });
 
     it('keeps its secret out of the log and the argument lists, and launches again without it', async () => {
