@@ -198,6 +198,7 @@ export class SimulatedCluster {
       offsetForTime: (one, time) => call(() => this.readable(one).find((entry) => entry.time >= time)?.offset ?? this.log(one).end),
       fetch: (one, from) => call(() => this.fetch(one, from)),
       takeoverDigest: (one, offset) => call(() => this.readable(one, offset)[0]?.value ?? 0),
+      positionChecksum: (one, offset) => call(() => this.fetch(one, offset).records.find((at) => at.offset === offset)?.digest ?? null),
       openTransactions: (partitions) => call(() => partitions.flatMap((one) => this.openTransactionIn(one))),
       respondingBrokers: () => call(() => (this.peer?.isUp === true && !this.isCutOff ? [this.peer.name] : [])),
       groups: () => call(() => this.listGroups()),

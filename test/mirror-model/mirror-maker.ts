@@ -1,5 +1,6 @@
 // MirrorMaker 2 on the simulated workers, with or without the task of jobs/connect. test/support/contracts/mirror-contract.ts keeps it true.
 import assert from 'node:assert/strict';
+import { z } from 'zod';
 import { MIRROR_READER, MIRROR_WRITER } from '../../src/features/mirror/model/claims.js';
 import { CHECKPOINTS_CONNECTOR, RECORDS_CONNECTOR, SOURCE_ALIAS } from '../../src/features/mirror/model/names.js';
 import type { PairMember, MemberState } from '../../src/features/mirror/model/member.js';
@@ -10,6 +11,8 @@ import { digestOf, marker, type Entry, type Log, type Readable } from './log.js'
 import type { ConnectorConfig } from '../../src/features/connect/model/settings.js';
 
 type StoredOffset = Readonly<Record<string, number>> & { readonly offset: number };
+
+const storedOffsetSchema = z.object({ offset: z.number() }).catchall(z.number());
 
 const isOurs = (config: ConnectorConfig): boolean => config['connector.class']?.startsWith('fams.') === true;
 
@@ -208,7 +211,7 @@ export class MirrorMaker {
           for (const { partition, offset } of offsets) {
             const key = `${String(partition?.['topic'])}/${String(partition?.['partition'])}`;
             if (offset === null) this.offsets.delete(key);
-            else this.offsets.set(key, { offset: Number(offset['offset']), since: Number(offset['since']) });
+            else this.offsets.set(key, storedOffsetSchema.parse(offset));
           }
         }),
     };

@@ -101,6 +101,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/migration-by-hand': 60,
   'cluster/mirror-faults': 600,
   'cluster/mirror-slow-link': 600,
+  'cluster/mirror-truncation': 250,
   'cluster/moved-data': 100,
   'cluster/noexec-home': 200,
   'cluster/openssh': 700,

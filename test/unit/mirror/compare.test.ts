@@ -5,7 +5,7 @@ import { compareKeys } from '../../../src/features/mirror/model/compare/keys.js'
 import { compareRecords, type Reading } from '../../../src/features/mirror/model/compare/records.js';
 import type { PartitionSnapshot } from '../../../src/features/mirror/model/compare/snapshot.js';
 import { formatComparisons, parseComparisons } from '../../../src/features/mirror/model/record.js';
-import { digestOf, takeoverDigestOf } from '../../../src/features/mirror/flows/member/digest.js';
+import { digestOf, positionChecksumOf, takeoverDigestOf } from '../../../src/features/mirror/flows/member/digest.js';
 import { SimulatedCluster } from '../../mirror-model/cluster.js';
 import { ORDERS } from '../../mirror-model/fixtures.js';
 import { liveKeysOf, marker, type Entry } from '../../mirror-model/log.js';
@@ -117,6 +117,17 @@ describe('digestOf', () => {
   it('keeps the checksum that the records of 0.6.0 have', () =>
     // printf '1 1 kv' | sha256sum
     expect(takeoverDigestOf({ key: Buffer.from('k'), value: Buffer.from('v') }).toString(16)).toBe('c16b06a28a3e'));
+});
+
+// zlib's CRC-32 of "123456789" is 0xcbf43926. test/cluster/mirror-truncation.test.ts has the mirror compare such checksums.
+it.each([
+  ['1234', '56789', 2 ** 40 + 1, 2 ** 40 + 0xcbf43927],
+  [null, '123456789', null, -0xcbf43927],
+  ['', null, 7, 7],
+  ['a', 'b', 1.8e18, null],
+])('gives key %s, value %s and timestamp %s the checksum of a position: %s', (key, value, time, expected) => {
+  const bytesOf = (text: string | null): Buffer | null => (text === null ? null : Buffer.from(text));
+  expect(positionChecksumOf({ key: bytesOf(key), value: bytesOf(value), time })).toBe(expected);
 });
 
 it('reads the latest comparison of each topic from any host, and ignores damaged files', () =>

@@ -59,3 +59,47 @@ it.each(['east', 'west'] as const)('copies nothing once %s has created the topic
   world.advance(200);
   expect(world.west.readable(ORDERS)).toEqual(before);
 });
+
+describe('a new primary that is truncated, and grows past the same offset again', () => {
+  async function afterTakeover(): Promise<World> {
+    const world = await idleWorld();
+    world.east.isUp = false;
+    await succeed(world.failover(world.west, 'source-lost'));
+    world.east.isUp = true;
+    return world;
+  }
+
+  function truncate(world: World): void {
+    const log = world.west.log(ORDERS);
+    log.truncate(log.end - 4);
+    for (let i = 0; i < 10; i++) log.push(world.newRecord(world.west, ORDERS));
+  }
+
+  it('is noticed by the mirror before its first copy after a planned failover', async () => {
+    const world = await idleWorld();
+    await succeed(world.failover(world.west, 'planned'));
+    truncate(world);
+    world.drain();
+    expect(world.east.workers.offsets.get('orders/0')).toHaveProperty('truncatedAt');
+    expect(world.east.workers.offsets.get('orders/1')).not.toHaveProperty('truncatedAt');
+  });
+
+  it('is noticed by the mirror before its first copy to the returned old primary', async () => {
+    const world = await afterTakeover();
+    await succeed(world.provision(world.west));
+    truncate(world);
+    world.drain();
+    expect(world.east.workers.offsets.get('orders/0')).toHaveProperty('truncatedAt');
+  });
+
+  it('is not appended to the old primary that returns afterwards', async () => {
+    const world = await afterTakeover();
+    const before = world.east.readable(ORDERS);
+    truncate(world);
+    await world.provision(world.west);
+    world.drain();
+    expect(world.east.readable(ORDERS)).toEqual(before);
+    const topics = (await succeed(world.verify(world.west, false))).filter(({ id }) => id === 'mirror.topics');
+    expect(topics.map(({ message }) => message).join()).toContain('orders/0 was truncated on west, so east has records that it lacks');
+  });
+});

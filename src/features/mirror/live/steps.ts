@@ -4,13 +4,12 @@ import { isMirrorAcl } from '../model/claims.js';
 import { AppError, errorMessageOf } from '../../../errors/app-error.js';
 import { formatList } from '../../../util/text.js';
 import type { MirrorStep, TopicStart } from '../model/state.js';
-import type { TopicPartitionOffset } from '../../../model/observed.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import { aclsWithout, copyingAcls, copyingAclsIn, denialsOf, planWriteBlock } from '../model/acls.js';
 import { resetHeadroom, topicsWithHeadroom, withoutHeadroom } from '../model/configs.js';
 import { mirrorInternalTopics, topicsIn, withCopyIds } from '../model/connectors.js';
 import { CHECKPOINTS_CONNECTOR, CHECKPOINTS_TOPIC, MIRROR_CONNECTORS, MIRROR_TOPICS, RECORDS_CONNECTOR } from '../model/names.js';
-import { connectorOffsetFor, readPositions } from '../model/positions.js';
+import { connectorOffsetFor, readPositions, withLastRecords, type MirrorStart } from '../model/positions.js';
 import {
   amendRecord,
   offsetOf,
@@ -44,7 +43,8 @@ export async function applyMirrorStep(step: MirrorStep, member: PairMember, peer
       if (peer === null) throw new Error('the credentials of the mirror need both clusters');
       return installCredentials(member, peer, step.isRotation === true);
     case 'link':
-      return linkTopics(member, step.topics, step.configs, wait);
+      if (peer === null) throw new Error('linking topics needs both clusters');
+      return linkTopics(member, peer, step.topics, step.configs, wait);
     case 'run':
       await startMirror(member, step.configs);
       return waitForMirror(member, wait);
@@ -129,13 +129,13 @@ const waitForRecordsConnector = (
 const waitUntilStopped = (member: PairMember, wait: Wait): Promise<void> =>
   waitForRecordsConnector(member, wait, 'be stopped', ({ state, tasks }) => state === 'STOPPED' && tasks.length === 0);
 
-/** The mirror must be stopped and fenced. @param offsets the primary's next offsets to copy */
-export async function setMirrorOffsets(member: PairMember, offsets: readonly TopicPartitionOffset[], wait: Wait): Promise<void> {
+/** The mirror must be stopped and fenced. */
+export async function setMirrorOffsets(member: PairMember, starts: readonly MirrorStart[], wait: Wait): Promise<void> {
   const stored = await readPositions(member);
   // The checksum and the incidents of an earlier copy must be cleared, even if the offset is the same.
-  const changed = offsets.filter((one) => one.offset > 0 || stored.has(partitionName(one)));
+  const changed = starts.filter((one) => one.offset > 0 || stored.has(partitionName(one)));
   if (changed.length === 0) return;
-  const wanted = changed.map((one) => connectorOffsetFor(one, one.offset, member.now()));
+  const wanted = changed.map((one) => connectorOffsetFor(one, member.now()));
   try {
     await member.connect.alterOffsets(RECORDS_CONNECTOR, wanted);
   } catch (error) {
@@ -192,6 +192,7 @@ export async function waitUntilStable(member: PairMember, partitions: readonly P
 
 async function linkTopics(
   member: PairMember,
+  peer: PairMember,
   starts: readonly TopicStart[],
   configs: readonly ConnectorConfig[],
   wait: Wait,
@@ -210,11 +211,11 @@ async function linkTopics(
     throw new AppError('NOT_READY', `The topics to mirror have changed on ${member.name} since they were planned.`, {
       todo: ['Run the same command again.'],
     });
-  await setMirrorOffsets(
-    member,
-    links.flatMap((link) => partitionsOf([link]).map((one) => ({ ...one, offset: link.from[one.partition] ?? 0 }))),
-    wait,
-  );
+  const offsetsOf = (isFresh: boolean): readonly MirrorStart[] =>
+    links
+      .filter((link) => link.isFresh === isFresh)
+      .flatMap((link) => partitionsOf([link]).map((one) => ({ ...one, offset: link.from[one.partition] ?? 0 })));
+  await setMirrorOffsets(member, [...offsetsOf(true), ...(await withLastRecords(peer, offsetsOf(false)))], wait);
   const linked = new Map(
     links.map(({ name, id, peerId, logStarts }) => [name, { id, peerId, ...(logStarts !== undefined && { logStarts }) }]),
   );

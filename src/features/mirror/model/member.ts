@@ -49,6 +49,8 @@ export interface PairMember {
   ): Promise<{ readonly records: readonly RecordDigest[]; readonly next: number }>;
   /** The checksum of a record's key and value that `TopicTakeover` stores. */
   takeoverDigest(partition: PartitionId, offset: number): Promise<number>;
+  /** The checksum of the record at this offset that the mirror's position has; null if the record is gone or has none. */
+  positionChecksum(partition: PartitionId, offset: number): Promise<number | null>;
   logBytes(partitions: readonly PartitionId[]): Promise<Offsets>;
   openTransactions(partitions: readonly PartitionId[]): Promise<readonly OpenTransaction[]>;
   /** The brokers of another cluster's listener that respond to this cluster's hosts, or accept their connections and hang. Never throws. */

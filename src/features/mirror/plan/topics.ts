@@ -18,6 +18,7 @@ import {
   PARALLEL_PARTITIONS,
   partitionsOf,
   type MirrorTopic,
+  type ObservedMember,
   type Offsets,
   type Pair,
 } from '../model/member.js';
@@ -147,7 +148,7 @@ async function startOf(
     return { name, reason: `it was deleted and created again on ${primary.member.name}`, fix: await recreatedRemedy(name, pair) };
   const takeover = primary.member.record()?.takeover.find((one) => one.name === name && one.id === peerId && one.peerId === copy?.id);
   if (takeover === undefined) return conflict(name, `${standby.member.name} has records in it that the mirror has not written`, pair, true);
-  const differences = await differencesSince(takeover, partitions.length, [first, end], pair);
+  const differences = await differencesSince(takeover, source, partitions.length, [first, end], pair);
   if (differences.length > 0) return conflict(name, formatList(differences, 20), pair, true);
   return { ...start, isFresh: false, from: sources.map(({ partition }) => takeover.partitions[partition]?.end ?? 0) };
 }
@@ -155,12 +156,17 @@ async function startOf(
 /** After --source-lost, the old primary can follow without a new copy only if it ends exactly where the mirror had stopped. */
 async function differencesSince(
   takeover: TopicTakeover,
+  source: MirrorTopic,
   count: number,
   [first, end]: readonly [Offsets, Offsets],
   { primary, standby }: Pair,
 ): Promise<readonly string[]> {
   const partitions = partitionsOf([{ name: takeover.name, partitions: count }]);
-  const [stable, kept] = await Promise.all([standby.member.offsets(partitions, 'stable'), primary.member.offsets(partitions, 'first')]);
+  const [stable, kept, sourceEnd] = await Promise.all([
+    standby.member.offsets(partitions, 'stable'),
+    primary.member.offsets(partitions, 'first'),
+    primary.member.offsets(partitions, 'stable'),
+  ]);
   const differences = await mapInParallel(partitions, PARALLEL_PARTITIONS, async (one) => {
     const { copied = 0, end: resumeAt = 0, digest = null } = takeover.partitions[one.partition] ?? {};
     const [name, from, until] = [partitionName(one), offsetOf(first, one), offsetOf(end, one)];
@@ -170,9 +176,16 @@ async function differencesSince(
       const last = (await lastRecordIn(standby.member, one, [only.offset, until])) ?? only;
       return [`only ${standby.member.name} has the records of ${name} at offsets ${only.offset} to ${last.offset}`];
     }
-    const last = await lastRecordIn(standby.member, one, [from, until]);
-    if (until < copied || (last !== null && digest !== null && (await standby.member.takeoverDigest(one, last.offset)) !== digest))
+    const endsWithOtherRecord = async ({ member }: ObservedMember, range: readonly [number, number]): Promise<boolean> => {
+      const last = await lastRecordIn(member, one, range);
+      return last !== null && digest !== null && (await member.takeoverDigest(one, last.offset)) !== digest;
+    };
+    if (until < copied || (await endsWithOtherRecord(standby, [from, until])))
       return [`${standby.member.name} has lost the last records of ${name}`];
+    // Compaction may have removed the last copied record on the new primary.
+    const keepsRecords = !isCompacted(source.effective);
+    if (offsetOf(sourceEnd, one) < resumeAt || (keepsRecords && (await endsWithOtherRecord(primary, [offsetOf(kept, one), resumeAt]))))
+      return [`${name} was truncated on ${primary.member.name}, so ${standby.member.name} has records that it lacks`];
     return offsetOf(kept, one) > resumeAt
       ? [`${primary.member.name} has deleted records of ${name} that ${standby.member.name} lacks`]
       : [];

@@ -19,7 +19,7 @@ import { requireEqualLogs, type CheckedLogs } from './equal-logs.js';
 import { groupsOn } from '../../model/groups.js';
 import { measureLag, type PartitionLag } from '../../model/lag.js';
 import { topicFilterOf } from '../../plan/plan.js';
-import { copiedOffsets } from '../../model/positions.js';
+import { copiedOffsets, withLastRecords, type MirrorStart } from '../../model/positions.js';
 import { activeGroupErrors } from './readiness.js';
 import {
   amendRecord,
@@ -68,12 +68,12 @@ export async function handOver(
   const partitions = partitionsOf(topics);
   const copies = topics.flatMap(({ name }) => standby.topics.get(name) ?? []);
   const reverse = mirrorConfigs(standby, primary, copies);
-  const startReverseAt = (offsets: Offsets): Promise<void> =>
-    setMirrorOffsets(
-      source,
-      partitions.map((one) => ({ ...one, offset: offsetOf(offsets, one) })),
-      wait,
-    );
+  let reverseStarts: readonly MirrorStart[] = [];
+  const startReverseAt = async (offsets: Offsets): Promise<void> => {
+    const next = partitions.map((one) => ({ ...one, offset: offsetOf(offsets, one) }));
+    reverseStarts = await withLastRecords(target, next, reverseStarts);
+    await setMirrorOffsets(source, reverseStarts, wait);
+  };
   const positions =
     applications.applications().length === 0 ? [] : await step('Copying the checkpoints of the applications', applications.copy);
   await step(`Preparing the mirror from ${target.name} to ${source.name}`, async () => {

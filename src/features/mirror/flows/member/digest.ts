@@ -38,3 +38,9 @@ export function takeoverDigestOf(record: Pick<FetchedRecord, 'key' | 'value'> | 
   const parts = [Buffer.from(`${key?.length ?? -1} ${value?.length ?? -1} `), key ?? [], value ?? []].flat();
   return hash('sha256', Buffer.concat(parts), 'buffer').readUIntBE(0, 6);
 }
+
+/** `checksumOf` in Position.java. Null if a number cannot hold it exactly: with another checksum, the mirror would copy the record again. */
+export function positionChecksumOf({ key, value, time }: Pick<FetchedRecord, 'key' | 'value' | 'time'>): number | null {
+  if (!Number.isSafeInteger(time ?? -1)) return null;
+  return Number(BigInt(crc32(Buffer.concat([key ?? [], value ?? []].flat()))) ^ BigInt(time ?? -1));
+}

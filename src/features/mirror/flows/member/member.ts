@@ -8,7 +8,7 @@ import type { KafkaAdmin, UserAdmin, WriteBlockAdmin } from '../../../../model/k
 import { partitionName, type PartitionId } from '../../../../model/plan/replicas.js';
 import type { ReadResult } from '../../../../model/observed.js';
 import type { TransactionAdmin } from '../../../../model/transactions.js';
-import { digestOf, takeoverDigestOf } from './digest.js';
+import { digestOf, positionChecksumOf, takeoverDigestOf } from './digest.js';
 import { recordStore, hostStateOf, type MemberContext } from './host-state.js';
 import { declaredAclsOf, observe } from './observe.js';
 import { respondingBrokers } from './reach.js';
@@ -55,12 +55,27 @@ function adminOf({ resolved, live, dependencies }: MemberContext): Admin {
   return { ...admin, users, transactions, writeBlock };
 }
 
-type Reader = Pick<PairMember, 'offsets' | 'offsetForTime' | 'fetch' | 'takeoverDigest' | 'logBytes' | 'openTransactions' | 'groups'>;
+type ChecksumReader = Pick<PairMember, 'fetch' | 'takeoverDigest' | 'positionChecksum'>;
+type Reader = ChecksumReader & Pick<PairMember, 'offsets' | 'offsetForTime' | 'logBytes' | 'openTransactions' | 'groups'>;
 
 async function leaderHostOf({ topic, partition }: PartitionId, admin: Admin, { resolved }: MemberContext): Promise<string | null> {
   const metadata = await admin.metadata().catch(() => null);
   const leader = metadata?.topics.find(({ name }) => name === topic)?.partitions.find((one) => one.partition === partition)?.leader;
   return instancesOf(resolved, KAFKA_COMPONENT).find(({ id }) => id === leader)?.host.name ?? null;
+}
+
+function checksumsOf(fetch: Admin['fetch']): ChecksumReader {
+  return {
+    async fetch(partition, from, maxBytes) {
+      const { records, next } = await fetch(partition, from, maxBytes);
+      return { next, records: records.map(digestOf) };
+    },
+    takeoverDigest: async (partition, offset) => takeoverDigestOf((await fetch(partition, offset, 1)).records[0]),
+    async positionChecksum(partition, offset) {
+      const [record] = (await fetch(partition, offset, 1)).records;
+      return record?.offset === offset ? positionChecksumOf(record) : null;
+    },
+  };
 }
 
 function readerOf(name: string, admin: Admin, context: MemberContext): Reader {
@@ -104,11 +119,7 @@ function readerOf(name: string, admin: Admin, context: MemberContext): Reader {
       return valuesOf(partitions, await read[at]());
     },
     offsetForTime: async (partition, time) => valueOf(partition, await admin.offsetsForTime([partition], time)).earliest,
-    async fetch(partition, from, maxBytes) {
-      const { records, next } = await fetch(partition, from, maxBytes);
-      return { next, records: records.map(digestOf) };
-    },
-    takeoverDigest: async (partition, offset) => takeoverDigestOf((await fetch(partition, offset, 1)).records[0]),
+    ...checksumsOf(fetch),
     logBytes: async (partitions) => valuesOf(partitions, await admin.writeBlock.logBytes(partitions)),
     openTransactions: async (partitions) => (await admin.transactions.open(partitions)).open,
     async groups() {
