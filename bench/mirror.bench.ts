@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, it } from 'vitest';
 import { RECORDS_CONNECTOR } from '../src/features/mirror/model/names.js';
 import { bedAvailable, Bed } from '../test/support/bed/bed.js';
-import { installLibrdkafka, Site } from '../test/support/connect/mirror-pair.js';
+import { provisionPair, Site } from '../test/support/connect/mirror-pair.js';
 import { waitUntil } from '../test/support/runner/wait-until.js';
 import { printFigures, runInterleaved } from './figures.js';
 
@@ -59,12 +59,7 @@ describe.skipIf(!available.ok)('a standby cluster', () => {
 
   beforeAll(async () => {
     await bed.start();
-    await Promise.all([installLibrdkafka(bed), east.fams.writeInventory(), west.fams.writeInventory()]);
-    await east.downloadSoftware();
-    for (const site of [east, west]) {
-      await site.fams.succeed('provision');
-      await site.issuePassword();
-    }
+    await provisionPair(bed, east, west);
     const { stdout } = await bed.exec(west.host, ['cat', '/home/fams/.fams-ops/west/run/connect-rest.pem']);
     await writeFile(join(bed.home, 'rest.pem'), stdout, { mode: 0o600 });
   }, 3_600_000);

@@ -6,7 +6,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
 import { fromManual } from '../support/manual/manual-page.js';
 import { CONTRACT_TOPICS, mirrorContract } from '../support/contracts/mirror-contract.js';
-import { installLibrdkafka, Site } from '../support/connect/mirror-pair.js';
+import { provisionPair, Site } from '../support/connect/mirror-pair.js';
 import { EVENTUALLY_MS, realMirror } from '../support/connect/real-mirror.js';
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 import { waitUntil } from '../support/runner/wait-until.js';
@@ -38,12 +38,7 @@ describeCluster('faults around a standby', { hosts: 2, generation: KAFKA_4, depl
     JSON.stringify((await west.fams.exitWith(5, 'failover', '--yes', ...flags)).error);
 
   beforeAll(async () => {
-    await Promise.all([installLibrdkafka(bed), east.fams.writeInventory(), west.fams.writeInventory()]);
-    await east.downloadSoftware();
-    for (const site of [east, west]) {
-      await site.fams.succeed('provision');
-      await site.issuePassword();
-    }
+    await provisionPair(bed, east, west);
   }, 900_000);
 
   mirrorContract(mirror);

@@ -2,7 +2,7 @@
 // @module-tag mvn
 import { beforeAll, expect, it } from 'vitest';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
-import { installLibrdkafka, Site } from '../support/connect/mirror-pair.js';
+import { provisionPair, Site } from '../support/connect/mirror-pair.js';
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 import { waitUntil } from '../support/runner/wait-until.js';
 
@@ -14,12 +14,7 @@ describeCluster('a pair with many partitions', { hosts: 2, generation: KAFKA_4, 
   const west = new Site(bed, 'west', 2, { mirror: { from: 'east.yaml', topics: ['orders*'] } });
 
   beforeAll(async () => {
-    await Promise.all([installLibrdkafka(bed), east.fams.writeInventory(), west.fams.writeInventory()]);
-    await east.downloadSoftware();
-    for (const site of [east, west]) {
-      await site.fams.succeed('provision');
-      await site.issuePassword();
-    }
+    await provisionPair(bed, east, west);
   }, 900_000);
 
   it('mirrors a new topic of 900 partitions with one provision', async () => {

@@ -4,7 +4,7 @@ import { afterEach, beforeAll, expect, it } from 'vitest';
 import { sumOf } from '../../src/util/collections.js';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
-import { installLibrdkafka, Site } from '../support/connect/mirror-pair.js';
+import { provisionPair, Site } from '../support/connect/mirror-pair.js';
 import { EVENTUALLY_MS, recordsConnector } from '../support/connect/real-mirror.js';
 import { waitUntil } from '../support/runner/wait-until.js';
 
@@ -79,12 +79,7 @@ describeCluster('a standby on a slow link', { hosts: 2, generation: KAFKA_4, dep
   }
 
   beforeAll(async () => {
-    await Promise.all([installLibrdkafka(bed), east.fams.writeInventory(), west.fams.writeInventory()]);
-    await east.downloadSoftware();
-    for (const site of [east, west]) {
-      await site.fams.succeed('provision');
-      await site.issuePassword();
-    }
+    await provisionPair(bed, east, west);
   }, 900_000);
   afterEach(() => bed.fast(east.host));
 

@@ -3,7 +3,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
-import { installLibrdkafka, Site } from '../support/connect/mirror-pair.js';
+import { provisionPair, Site } from '../support/connect/mirror-pair.js';
 import { realMirror, recordsConnector } from '../support/connect/real-mirror.js';
 
 /** Writes one batch, whose timestamps are a second apart. Arguments: the topic, the time of value 0, the first and the last value. */
@@ -36,12 +36,7 @@ describeCluster('a truncated new primary', { hosts: 2, generation: KAFKA_4, depl
     mirror.eventually(async () => expect(await read(site, topic)).toEqual(expected));
 
   beforeAll(async () => {
-    await Promise.all([installLibrdkafka(bed), east.fams.writeInventory(), west.fams.writeInventory()]);
-    await east.downloadSoftware();
-    for (const site of [east, west]) {
-      await site.fams.succeed('provision');
-      await site.issuePassword();
-    }
+    await provisionPair(bed, east, west);
     for (const topic of TOPICS) await produce(east, topic, 1, 26);
     for (const topic of TOPICS) await expectCopies(west, topic, numbers(1, 26));
     const size = (await bed.user(west.host, ['sh', '-c', `stat -c %s ${SEGMENT}`])).stdout.trim();

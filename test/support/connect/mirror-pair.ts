@@ -148,3 +148,13 @@ export class Site {
     return lines.toSorted((a, b) => parseInt(a) - parseInt(b));
   }
 }
+
+/** Provisions both clusters from their base inventories, and gives kcat its passwords. */
+export async function provisionPair(bed: Bed, primary: Site, standby: Site): Promise<void> {
+  await Promise.all([installLibrdkafka(bed), primary.fams.writeInventory(), standby.fams.writeInventory()]);
+  await primary.downloadSoftware();
+  for (const site of [primary, standby]) {
+    await site.fams.succeed('provision');
+    await site.issuePassword();
+  }
+}
