@@ -12,6 +12,7 @@ import { MirrorProvisioner } from '../../src/features/mirror/flows/provision.js'
 import type { ReconcileDecision } from '../../src/run/reconcile/reconcile.js';
 import { refuseUnacceptedRisks } from '../../src/run/reconcile/risks.js';
 import type { Finding } from '../../src/model/check.js';
+import type { RunEvent } from '../../src/model/event.js';
 import type { Clock } from '../../src/util/clock.js';
 import type { ClusterMetadata } from '../../src/model/observed.js';
 import type { ActionOfKind, RiskName } from '../../src/model/plan/action.js';
@@ -69,6 +70,7 @@ function metadataOf({ topics }: SimulatedCluster): ClusterMetadata {
 const clockOf = ({ cluster, pause }: Command): Clock => ({ now: cluster.now, sleep: (ms) => pause(ms / 1000) });
 
 const { signal } = new AbortController();
+const OPTIONS = { limit: [], signal, sink: (): void => undefined };
 
 /** Like a controller that has just started, it lists no ACLs at first. */
 function stoppedMemberOf({ cluster, tick }: Command): StoppedMember {
@@ -106,7 +108,7 @@ export async function start(command: Command): Promise<ReconcileDecision> {
   const decision = await mirror.addStartBlock(
     { stages: planStart(resolved, new Map(), () => true), notes: [], refusals: [] },
     { resolved, facts: BASE.facts },
-    { cluster: resolved.cluster, options: { limit: [], signal }, dependencies: { clock } },
+    { cluster: resolved.cluster, options: OPTIONS, dependencies: { clock } },
     () => Promise.resolve({ ...readPair(command), own: null }),
   );
   for (const action of decision.stages.flatMap(({ actions }) => actions)) {
@@ -129,7 +131,7 @@ async function decide(command: Command, mirror: MirrorProvisioner, hasChanged: b
   const stages = placeStages('topics', [{ id: 'topics', title: 'Topics', actions, width: 'all', after: [] }]);
   const run = {
     cluster: resolved.cluster,
-    options: { limit: [], signal },
+    options: OPTIONS,
     dependencies: { clock: clockOf(command) },
     ...(hasChanged && { hasChanged }),
   };
@@ -161,6 +163,26 @@ export async function provision(command: Command): Promise<number> {
     }
   }
   return changes;
+}
+
+/** The round of `replace` that follows the start of the new machine's services. @returns the notes that it prints */
+export async function restoreHostFiles(command: Command): Promise<readonly string[]> {
+  const mirror = new MirrorProvisioner();
+  const resolved = resolvedOf(command.cluster);
+  const events: RunEvent[] = [];
+  const { stages } = await mirror.addHostFiles(
+    { stages: [], notes: [], refusals: [] },
+    { resolved, facts: BASE.facts },
+    {
+      cluster: resolved.cluster,
+      options: { ...OPTIONS, sink: (event) => void events.push(event) },
+      dependencies: { clock: clockOf(command) },
+      hasChanged: true,
+    },
+    () => Promise.resolve(readPair(command)),
+  );
+  for (const action of stages.flatMap(({ actions }) => actions)) if (action.kind === 'mirror') await applyAction(action, mirror, command);
+  return events.flatMap((event) => (event.kind === 'note' ? [event.text] : []));
 }
 
 export type Report = Finding & { readonly id: string };

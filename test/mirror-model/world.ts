@@ -195,6 +195,10 @@ export class World {
     return result;
   }
 
+  restoreHostFiles(cluster: SimulatedCluster): Promise<readonly string[] | Error> {
+    return this.command(cluster, null, [], flows.restoreHostFiles);
+  }
+
   verify(cluster: SimulatedCluster, comparesWhole = false, deadline?: AbortSignal): Promise<readonly flows.Report[] | Error> {
     return this.command(cluster, null, [], (command) => flows.verify(command, comparesWhole, deadline));
   }

@@ -17,6 +17,7 @@ import { pauseOf, waitOf } from './member/member.js';
 import { applyMirrorStep } from '../live/steps.js';
 import { forwardLimitsOf } from '../model/groups.js';
 import { groupSteps } from '../plan/group-steps.js';
+import { planHostFiles } from '../plan/host-files.js';
 import { NO_MIRROR_PLAN, observePair, planMirror, previewMirror, type MirrorPlan, type ObservedPair } from '../plan/plan.js';
 import { planMirrorRemoval, type PlannedStep } from '../plan/steps.js';
 import type { ProvisionDecision, ProvisionParticipant, ProvisionRequest } from '../../../run/participants.js';
@@ -38,7 +39,7 @@ export const mirrorFlagsOf = ({ newMirrorPassword }: ProvisionRequest): readonly
   newMirrorPassword === true ? ['--new-mirror-password'] : [];
 
 interface PlanningRun extends Pick<Run, 'cluster' | 'hasChanged'> {
-  readonly options: Pick<Run['options'], 'limit' | 'signal'>;
+  readonly options: Pick<Run['options'], 'limit' | 'signal' | 'sink'>;
   readonly dependencies: Pick<Run['dependencies'], 'clock'>;
 }
 
@@ -124,21 +125,24 @@ export class MirrorProvisioner {
   ): Promise<ReconcileDecision> {
     if (mirrorRecordOf(observation.resolved) === null) return decision;
     if (decision.stages.length > 0) return { ...decision, needsAnotherRound: true };
+    const { signal, sink } = run.options;
+    const withNote = (text: string): ReconcileDecision => {
+      // The result has only the notes of the first round.
+      if (run.hasChanged === true) sink({ kind: 'note', text });
+      return { ...decision, notes: [...decision.notes, text] };
+    };
     try {
       const pair = (this.#pair = await read());
-      const { block, rest } = pair.own === null ? NO_MIRROR_PLAN : await planMirror(await observePair(pair.own, pair.peer));
-      const steps = [...block.filter(({ step }) => step.kind !== 'stop'), ...rest.filter(({ step }) => step.kind === 'credentials')].filter(
-        ({ member }) => member === pair.own,
-      );
-      return steps.length === 0
-        ? decision
-        : { ...decision, stages: [stageOf('mirror', "Restore the mirror's files", steps, pair, observation)] };
+      if (pair.own === null) return decision;
+      const { steps, deferred } = await planHostFiles(await observePair(pair.own, pair.peer));
+      const noted =
+        deferred === null
+          ? decision
+          : withNote(`The workers lack the mirror's credentials. Run "fams-ops provision" once the other cluster responds (${deferred}).`);
+      return steps.length === 0 ? noted : { ...noted, stages: [stageOf('mirror', "Restore the mirror's files", steps, pair, observation)] };
     } catch (error) {
-      run.options.signal.throwIfAborted();
-      return {
-        ...decision,
-        notes: [...decision.notes, `The mirror could not be read (${errorReasonOf(error)}). Run "fams-ops provision".`],
-      };
+      signal.throwIfAborted();
+      return withNote(`The mirror could not be read (${errorReasonOf(error)}). Run "fams-ops provision".`);
     }
   }
 

@@ -101,15 +101,19 @@ export function dropSteps({ member, topics }: ObservedMember, record: MirrorReco
   ];
 }
 
+export async function credentialSteps({ member, connectors }: ObservedMember, peer: ObservedMember): Promise<readonly PlannedStep[]> {
+  const summary = `give the workers a certificate, and the password of a new user ${MIRROR_NAME} on ${peer.member.name}`;
+  return connectors === null || (await hasCredentials(member, peer.member)) ? [] : [{ member, step: { kind: 'credentials' }, summary }];
+}
+
 /** Both clusters get everything that either role needs, so that a failover needs few steps. */
 async function stepsForBothRoles(
   observed: ObservedMember,
   peer: ObservedMember,
   topics: readonly string[],
 ): Promise<readonly PlannedStep[]> {
-  const { member, acls, connectors } = observed;
+  const { member, acls } = observed;
   const [wanted, actual] = [standingAcls(topics), aclsWithout(acls.filter(isMirrorAcl), copyingAclsIn(acls))];
-  const summary = `give the workers a certificate, and the password of a new user ${MIRROR_NAME} on ${peer.member.name}`;
   return [
     ...aclSteps(
       member,
@@ -117,9 +121,7 @@ async function stepsForBothRoles(
       aclsWithout(actual, wanted),
       `let user ${MIRROR_NAME} read ${formatList(topics) || 'no topic'} and the offsets of all groups`,
     ),
-    ...(connectors === null || (await hasCredentials(member, peer.member))
-      ? []
-      : [{ member, step: { kind: 'credentials' }, summary } as const]),
+    ...(await credentialSteps(observed, peer)),
   ];
 }
 
