@@ -56,7 +56,9 @@ const CONNECT_FAULT_NAMES = [...FAULT_NAMES, ...PIPELINE_FAULT_NAMES];
 const connectSchema = clusterSchema.extend({ operations: namesFrom(CONNECT_OPERATION_NAMES), faults: namesFrom(CONNECT_FAULT_NAMES) });
 const WITH_APPLICATION_NAMES = [...OPERATION_NAMES, ...APPLICATION_OPERATION_NAMES];
 const applicationsSchema = clusterSchema.extend({ applications: z.literal(true), operations: namesFrom(WITH_APPLICATION_NAMES) });
-const pairSchema = commonSchema.extend({ standby: z.literal(true), operations: namesFrom(PAIR_OPERATION_NAMES) }).strict();
+const pairSchema = commonSchema
+  .extend({ standby: z.literal(true), applications: z.literal(true).default(true), operations: namesFrom(PAIR_OPERATION_NAMES) })
+  .strict();
 type Options = z.infer<typeof connectSchema | typeof applicationsSchema | typeof pairSchema>;
 
 function parseOptions(): Options | string {
