@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, readlinkSync } from
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { bedAvailable, removeBedOnClose, startBed, type Bed } from '../support/bed/bed.js';
 
 const available = bedAvailable();
@@ -196,6 +196,18 @@ describe.skipIf(!available.ok)(title, () => {
       expect({ exitCode, stderr }).toEqual({ exitCode: 2, stderr: line === '' ? '' : (expect.stringMatching(/^bed: [^\n]+$/) as string) });
     },
   );
+});
+
+describe.skipIf(!available.ok)(`${title}: power cut`, () => {
+  test('keeps what was synced, and drops the rest', async () => {
+    const bed = await startBed({ hosts: 2, rootfs: 'bare', disk: 'loop:64m' });
+    onTestFinished(() => bed.stop());
+    const onBoth = (script: string) => Promise.all([1, 2].map(async (host) => (await bed.exec(host, ['sh', '-c', script])).stdout));
+    await onBoth('echo synced >/root/log && sync -f /root/log && echo cached >>/root/log');
+    await bed.powerCut(1, 2);
+    await Promise.all([bed.boot(1), bed.boot(2)]);
+    expect(await onBoth('echo next >>/root/log && cat /root/log')).toEqual(['synced\nnext\n', 'synced\nnext\n']);
+  });
 });
 
 describe.skipIf(!available.ok)(`${title}: teardown`, () => {

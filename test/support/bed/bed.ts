@@ -215,6 +215,8 @@ export class Bed {
 
   /** Powers the host off; its peers get no TCP reset. */
   kill = (host: number) => this.#do('kill', host);
+  /** Powers the hosts off together, and drops the writes that they have not synced. Needs a `loop:` disk. */
+  powerCut = (...hosts: readonly number[]) => this.#do('powercut', ...hosts);
   pause = (host: number) => this.#do('pause', host);
   resume = (host: number) => this.#do('resume', host);
   cut = (host: number) => this.#do('cut', host);

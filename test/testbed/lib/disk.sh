@@ -1,4 +1,4 @@
-# The hosts' disks: fill, drain, wipe.
+# The hosts' disks: fill, drain, wipe, powercut.
 # shellcheck shell=bash
 
 # Mounted in the outer namespace, so that a disk outlives the power-off of its host.
@@ -62,4 +62,33 @@ bed_wipe() {
   need_outer
   ! host_pid "$1" >/dev/null || die "host $1 is on: kill it first"
   in_outer rm -rf "$BED/h$1/disk/up" "$BED/h$1/disk/work" "$BED/h$1/disk/filler"
+}
+
+# EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH: the file system writes nothing more, neither data nor its journal.
+shut_down_disks='
+import fcntl, os, struct, sys
+for path in sys.argv[1:]:
+    fcntl.ioctl(os.open(path, os.O_RDONLY), 0x8004587D, struct.pack("I", 2))'
+
+bed_powercut() {
+  local h disks=()
+  need_outer
+  for h in "$@"; do
+    [ "$(need_disk "$h")" = ext4 ] || die "host $h has no ext4 disk (up with DISK=loop:512m)"
+    disks+=("$BED/h$h/disk")
+  done
+  # The links go first, so that no host reports the failure of its disk to a peer or a client.
+  for h in "$@"; do ! host_pid "$h" >/dev/null || echo "link set v$h down"; done | in_net ip -batch -
+  in_outer python3 -c "$shut_down_disks" "${disks[@]}"
+  for h in "$@"; do bed_kill "$h"; done
+  # The next mount replays the journal. A file system that stays busy would keep its page cache, so the loop device must be gone.
+  for h in "$@"; do
+    in_outer umount "$BED/h$h/disk"
+    poll 20 is_detached "$BED/h$h/img" || die "the disk of host $h is still in use"
+    make_disk "$h"
+  done
+}
+
+is_detached() { # IMAGE
+  [ -z "$(losetup -j "$1")" ]
 }
