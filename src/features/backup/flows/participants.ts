@@ -3,14 +3,15 @@ import type { LiveCluster } from '../../../model/live.js';
 import type { ClusterIds } from '../../../model/record-log.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import type { FlowOptions } from '../../../run/options.js';
-import { sumOver, type Manifest, type TopicCopy } from '../model/manifest.js';
+import { sumOver, type Manifest, type SavedGroup, type TopicCopy } from '../model/manifest.js';
 import type { TopicSelection } from '../../../model/queries/topic-patterns.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { PartitionId } from '../../../model/plan/replicas.js';
 import type { CheckpointReader } from '../live/checkpoint-writer.js';
 import type { Backup } from '../live/directory.js';
 import type { BackupPartition } from '../live/partition-reader.js';
-import type { KafkaAdmin } from '../../../model/kafka-admin.js';
+import type { KafkaAdmin, ReadOnlyCluster } from '../../../model/kafka-admin.js';
+import type { GroupWithOffsets, OffsetToCommit } from '../../../model/observed.js';
 
 /** The contributions of the other features to `backup` and `restore`. */
 export interface BackupFeatures {
@@ -23,11 +24,13 @@ export interface BackupFeatures {
     ids: ClusterIds,
     options: FlowOptions,
   ) => RestoreParticipant;
-  readonly checkpointSourcesOf: (hosts: ObservedHosts) => readonly CheckpointSource[];
+  readonly checkpointSourcesOf: (hosts: ObservedHosts, kafka: GroupReader) => readonly CheckpointSource[];
   /** @returns a sentence for each checkpoint that an old inventory cannot reach */
   readonly findUnsavedCheckpoints: (resolved: ResolvedCluster, admin: KafkaAdmin) => Promise<readonly string[]>;
   readonly checkpointRestorerOf: (hosts: ObservedHosts) => CheckpointRestorer;
 }
+
+export type GroupReader = Pick<ReadOnlyCluster, 'groups'> & { readonly log: Pick<ReadOnlyCluster['log'], 'ids'> };
 
 interface ObservedHosts {
   readonly resolved: ResolvedCluster;
@@ -112,6 +115,8 @@ export interface CheckpointBackup {
   /** Null if there is nothing to save. */
   readonly read: CheckpointReader | null;
   readonly notes: readonly string[];
+  /** The state that the run leaves out, which makes it partial. */
+  readonly missing?: readonly string[];
   /** A note if the checkpoint that was read is ahead of the saved records; otherwise null. */
   readonly uncoveredBy: (copies: readonly TopicCopy[]) => string | null;
 }
@@ -135,6 +140,10 @@ export interface CheckpointRestoreContext extends Pick<RestoreScope, 'until'> {
   /** In the same order; null for one that cannot be read. */
   readonly logStartsOf: (partitions: readonly PartitionId[]) => Promise<readonly (number | null)[]>;
   readonly readIds: () => Promise<ClusterIds>;
+  readonly readGroups: () => Promise<ReadonlyMap<string, GroupWithOffsets>>;
+  /** @throws AppError if the group has members */
+  readonly commit: (group: Pick<SavedGroup, 'name' | 'kind'>, offsets: readonly OffsetToCommit[]) => Promise<void>;
+  readonly sleep: (ms: number) => Promise<void>;
 }
 
 export interface RestoredApplication {

@@ -50,6 +50,7 @@ export async function saveApplications(
     try {
       const { read, uncoveredBy, ...planned } = await plan(request);
       notes.push(...planned.notes);
+      missing.push(...(planned.missing ?? []));
       if (read === null) continue;
       const previous = existing.findLast((entry) => entry.application === application);
       const newBytes = await withProgressMessage(sink, `Saving the checkpoint of ${application}`, () =>

@@ -57,7 +57,7 @@ export function inventorySource(
     isLegacy,
     internalTopics: [...cluster.topics.filter(({ internal }) => internal).map(({ name }) => name), ...features.internalTopics],
     participant: features.backupParticipantOf(resolved, live),
-    checkpoints: features.checkpointSourcesOf({ resolved, facts, live }),
+    checkpoints: features.checkpointSourcesOf({ resolved, facts, live }, admin),
     findUnsavedCheckpoints: () => features.findUnsavedCheckpoints(resolved, admin),
     ...(compareReplicas && { findHiddenRecords: () => findHiddenRecords(compareReplicas(metadata), metadata) }),
     readAccess:

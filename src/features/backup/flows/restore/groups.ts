@@ -161,6 +161,14 @@ const commit = (group: GroupWithOffsets, offsets: readonly OffsetToCommit[], { a
       throw new AppError('WIRE_FAILED', failure.message, { todo: ['Stop the consumers of that group, then run the same command again.'] });
   });
 
+export async function commitGroup(
+  { name, kind }: Pick<SavedGroup, 'name' | 'kind'>,
+  offsets: readonly OffsetToCommit[],
+  target: RestoreTarget,
+): Promise<void> {
+  await commit((await readTargetGroups(target)).get(name) ?? newGroup(name, kind, offsets), offsets, target);
+}
+
 /** On Kafka 0.8, `members` and `storage` select where the offsets go. Only a group name without special characters is used as a znode name. */
 function newGroup(name: string, kind: SavedGroup['kind'], offsets: readonly TopicPartitionOffset[]): GroupWithOffsets {
   if (kind === 'zookeeper' && /^(?!\.\.?$)[\w.-]+$/.test(name)) return { name, members: [], partitions: [] };

@@ -7,6 +7,7 @@ import { BackupPartition, hasSameRecordIndexes } from '../../live/partition-read
 import { partitionDirOf } from '../../live/segments.js';
 import { isVerified } from '../../model/restore-record.js';
 import type { CheckpointRestoreContext, RestoredLog } from '../participants.js';
+import { commitGroup, readTargetGroups } from './groups.js';
 import type { RestoreRequest, TopicRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
 
@@ -32,6 +33,12 @@ export function checkpointRestoreContextOf(
       return partitions.map((one) => starts.get(partitionName(one))).map((start) => (start?.ok === true ? start.value : null));
     },
     readIds: () => target.retrier.run(() => target.admin.log.ids()),
+    readGroups: () => readTargetGroups(target),
+    commit: (group, offsets) => commitGroup(group, offsets, target),
+    sleep: async (ms) => {
+      await target.clock.sleep(ms, target.live.signal);
+      target.live.signal.throwIfAborted();
+    },
   };
 }
 
