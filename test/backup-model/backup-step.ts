@@ -4,17 +4,25 @@ import { checkAllTopics } from './check-restores.js';
 import type { Exit } from './commands.js';
 import type { Ledger, Snapshot } from './ledger.js';
 import { HOUR } from './memory-cluster.js';
-import type { LogRecord } from './partition-log.js';
-import { journalOf } from './records.js';
+import { readableOf } from './records.js';
 import type { BackupStep, ClusterStep } from './steps.js';
 import { describeExit, type World } from './world.js';
 
-/** For each record, the earliest local time at which a backup can have written it to a file. */
-const earliestWrites = new WeakMap<LogRecord, number>();
+/** A backup cannot know the time of a foreign cluster, so only the local clock counts there. */
+const timeOf = ({ commands, cluster }: World): number => (commands.isForeign ? commands.now : cluster.now);
+
+/** A restored record counts only once a backup has seen it: before, nothing tells the backup that Kafka has it again. */
+export function noteLiveRecords(world: World): void {
+  for (const ledger of world.ledgers.values()) {
+    const produced = readableOf(world.cluster.topics.get(ledger.name)).filter(({ isRestored }) => !isRestored);
+    ledger.noteLive(produced, timeOf(world));
+  }
+}
 
 export function applyClusterStep(world: World, step: ClusterStep): void {
   const logs = [...world.cluster.topics.values()].flatMap(({ partitions }) => partitions);
   const starts = logs.map(({ start }) => start);
+  noteLiveRecords(world);
   world.workload.apply(step);
   const hasDeleted = step.do !== 'purge' && logs.some(({ start }, i) => start !== starts[i]);
   world.isDisturbed ||= hasDeleted || step.do === 'unclean-election' || step.do === 'cold-copy';
@@ -39,8 +47,7 @@ export async function runBackup(world: World, step: BackupStep): Promise<void> {
   const isBlocked = [...cluster.topics.values()].some(
     (topic) => isStaging(topic) || topic.partitions.some((log) => log.hasOpenTransaction),
   );
-  const startedAt = commands.now;
-  const cutoff = Math.min(startedAt, commands.isForeign ? Infinity : cluster.now) - (keepMs ?? Infinity);
+  const startedAt = timeOf(world);
   const wasDisturbed = world.isDisturbed;
   const beforeRequest = (count: number): void => {
     if (count !== step.during?.request) return;
@@ -66,23 +73,13 @@ export async function runBackup(world: World, step: BackupStep): Promise<void> {
 
   const hasUnknownConfigs = ({ name }: Ledger): boolean =>
     step.unreadable?.what === 'configs' && step.unreadable.topic === name && cluster.topics.has(name) && step.during === undefined;
-  allowPruning(
-    world,
-    selected.filter((ledger) => !hasUnknownConfigs(ledger)),
-    startedAt,
-    cutoff,
-  );
+  for (const [ledger, before] of snapshots) {
+    if (exit.status === 0 && step.during === undefined) ledger.noteLive(before?.readable ?? [], startedAt);
+    if (!hasUnknownConfigs(ledger)) ledger.allowPruning(startedAt - (keepMs ?? Infinity));
+  }
   settleDamage(world, step, exit, snapshots);
   for (const [ledger, before] of snapshots) ledger.recordBackup(before, exit.status === 0);
   await checkAllTopics(world);
-}
-
-function allowPruning(world: World, ledgers: readonly Ledger[], startedAt: number, cutoff: number): void {
-  for (const record of world.cluster.allTopics.flatMap(journalOf)) {
-    const writtenAt = Math.min(earliestWrites.get(record) ?? Infinity, startedAt);
-    earliestWrites.set(record, writtenAt);
-    if (writtenAt < cutoff && record.id !== null) for (const { prunable } of ledgers) prunable.add(record.id);
-  }
 }
 
 function settleDamage(world: World, step: BackupStep, exit: Exit<object>, selected: ReadonlyMap<Ledger, Snapshot | undefined>): void {

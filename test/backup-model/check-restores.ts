@@ -87,6 +87,8 @@ export function checkDefaultRestore(world: World, ledger: Ledger, probe: Probe, 
   const absent = without(expected.required, found, idsOf(own.filter(({ isTruncated }) => isTruncated)));
   const lacking = without(absent, prunable, lost, damaged ?? new Set());
   world.reportAny('complete', `${name} lacks`, lacking);
+  const pruned = without(absent, lost, damaged ?? new Set()).filter((id) => expected.live.has(id) && prunable.has(id));
+  world.reportAny('--keep prunes no record that Kafka has', `${name} lacks`, pruned);
   if (expected.allowed !== null) world.reportAny('no truncated or earlier records', `${name} has`, without(found, expected.allowed));
   const leftOut = [...absent, ...(name === REPARTITION_TOPIC ? [] : without(expected.missed, found))];
   if (lacking.length === 0 && probe.result !== null && probe.notes.length === 0 && !world.hasLostManifest)

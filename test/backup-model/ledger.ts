@@ -26,6 +26,8 @@ interface GroupExpectation {
 export interface Expectation {
   readonly lineage: Lineage | null;
   readonly required: Set<string>;
+  /** The required records that Kafka had throughout the last run, which not even --keep may leave out. */
+  readonly live: ReadonlySet<string>;
   readonly allowed: ReadonlySet<string> | null;
   /** For a compacted topic, the acceptable values of each key. Null stands for a deleted key, as does a missing entry. */
   readonly keys: ReadonlyMap<string | null, ReadonlySet<string | null>> | null;
@@ -39,6 +41,7 @@ export interface Expectation {
 const anything = (): Expectation => ({
   lineage: null,
   required: new Set(),
+  live: new Set(),
   allowed: null,
   keys: null,
   groups: [],
@@ -63,12 +66,14 @@ export class Ledger {
   expected = anything();
   /** Every record that any restore has given. */
   readonly reachable = new Set<string>();
-  /** Records that --keep may have pruned. */
+  /** Records that --keep may have pruned, because the topic had not had them for that long. */
   readonly prunable = new Set<string>();
   /** Records of damaged files whose loss was accepted. */
   readonly lost = new Set<string>();
   private readonly cluster: MemoryCluster;
   private current: Lineage | undefined;
+  /** By record, the last time at which the topic is known to have had it. */
+  private readonly lastLive = new Map<string, number>();
   /** The partitions' end offsets at the last successful backup. */
   private savedEnds: readonly number[] = [];
 
@@ -104,6 +109,16 @@ export class Ledger {
     const restored = idsOf(recordsOf(lineage));
     const lacking = without(idsOf(lineage.restore?.source ?? []), restored, this.prunable, this.lost);
     return !lineage.isAmbiguous && isStaging(lineage.topic) && lacking.length > 0 && readable.some(({ isRestored }) => !isRestored);
+  }
+
+  noteLive(records: readonly LogRecord[], time: number): void {
+    for (const id of idsOf(records)) this.lastLive.set(id, time);
+  }
+
+  allowPruning(cutoff: number): void {
+    if (cutoff === -Infinity) return;
+    for (const id of idsOf(this.cluster.allTopics.flatMap(journalOf)))
+      if ((this.lastLive.get(id) ?? -Infinity) < cutoff) this.prunable.add(id);
   }
 
   forget(): void {
@@ -176,6 +191,7 @@ export class Ledger {
     this.expected = {
       lineage,
       required: new Set(this.isCompacted ? [] : [...saved, ...throughout, ...restored]),
+      live: this.isCompacted ? new Set() : throughout,
       allowed: isAmbiguous || this.isCompacted ? null : allowed,
       keys: this.isCompacted && (!isAmbiguous || before.readable.length > 0) ? acceptableValues(before, records) : null,
       groups: isAmbiguous || records.some((record) => record.isTruncated && !before.truncated.has(record)) ? [] : this.groupsOf(lineage),

@@ -247,7 +247,6 @@ const LOSSES: readonly Example[] = [
       { do: 'restore', topic: orders, into: 'emptied' },
     ],
   },
-  { name: 'records that --keep has pruned', steps: [backup, { do: 'wait', hours: 50 }, { do: 'backup', keepHours: 24 }] },
   { name: '--until with a timestamp from a fast clock', steps: [{ do: 'produce', topic: orders, keys: 'a b', oddity: 'future' }] },
   {
     name: 'a purged repartition topic',
@@ -256,7 +255,38 @@ const LOSSES: readonly Example[] = [
   },
 ];
 
-it.each([...TRUNCATION, ...COMPACTION, ...RESTORES, ...LOSSES].map((example) => [example.name, example] as const))(
+const later: Step = { do: 'wait', hours: 50 };
+const prune: Step = { do: 'backup', keepHours: 24 };
+const trim: Step = { do: 'delete-records', topic: orders, percent: 100 };
+
+const PRUNING: readonly Example[] = [
+  { name: 'records that --keep has pruned', steps: [backup, trim, backup, later, prune] },
+  ...(['kafka-4', 'kafka-0.8', 'foreign'] as const).flatMap((cluster): readonly Example[] => [
+    { name: `--keep on old records that ${cluster} still has`, cluster, steps: [backup, later, prune] },
+    { name: `--keep just after ${cluster} has trimmed a topic`, cluster, steps: [backup, later, trim, prune] },
+    {
+      name: `--keep just after ${cluster} has deleted a topic`,
+      cluster,
+      steps: [backup, later, { do: 'delete-topic', topic: orders }, prune],
+    },
+  ]),
+  { name: '--keep just after a topic was created again', steps: [backup, later, { do: 'recreate', topic: orders }, prune] },
+  {
+    name: '--keep just after a truncation',
+    steps: [backup, later, { do: 'unclean-election', topic: orders, batches: 1, keys: 'c' }, prune],
+  },
+  {
+    name: '--keep just after compaction',
+    topics: [accounts],
+    steps: [backup, later, { do: 'produce', topic: accounts, keys: 'a b' }, { do: 'clean', topic: accounts }, prune],
+  },
+  {
+    name: '--keep once a local clock that was behind is corrected',
+    steps: [backup, { do: 'set-local-clock', hoursAhead: -50 }, trim, backup, { do: 'set-local-clock', hoursAhead: 0 }, prune],
+  },
+];
+
+it.each([...TRUNCATION, ...COMPACTION, ...RESTORES, ...LOSSES, ...PRUNING].map((example) => [example.name, example] as const))(
   'keeps the guarantees after %s',
   async (_, example) => {
     const { violations, trace } = await runHistory(

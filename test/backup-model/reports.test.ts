@@ -33,6 +33,13 @@ function backUp(flags: Partial<BackupFlags> = {}, beforeRequest?: (count: number
   return world.commands.backup({ ...defaults, ...flags }, beforeRequest === undefined ? {} : { beforeRequest }, undefined);
 }
 
+/** Saves the records of the topic, and lets a backup see that Kafka has deleted them. */
+async function backUpAndTrim(): Promise<void> {
+  await backUp();
+  happen({ do: 'delete-records', topic, percent: 100 });
+  await backUp();
+}
+
 const notesOf = async (flags: RestoreFlags = {}, name = topic): Promise<string> => (await world.probe(name, flags)).notes.join('\n');
 const restoreInPlace = (): ReturnType<World['commands']['restore']> => world.commands.restore(world.cluster, { topics: [topic] });
 
@@ -62,7 +69,7 @@ describe('the plan of a restore', () => {
 
   it('names pruned records, and the group that had not read them', async () => {
     happen({ do: 'commit', topic, percent: 50 });
-    await backUp();
+    await backUpAndTrim();
     happen({ do: 'wait', hours: 50 }, { do: 'produce', topic, keys: 'a' });
     await backUp({ keepMs: 24 * HOUR });
     expect(await notesOf()).toMatch(/lacks the first 2 records of orders, which --keep.*Group billing will skip up to 1 record /s);
@@ -71,7 +78,7 @@ describe('the plan of a restore', () => {
   it('lacks no record of a schema history, whatever --keep says', async () => {
     const keptTopics = keptTopicsOf(new Map([['db', [{ name: topic, key: '', use: 'state' }]]]));
     world.commands.participant = { ...NO_BACKUP_PARTICIPANT, keptTopics };
-    await backUp();
+    await backUpAndTrim();
     happen({ do: 'wait', hours: 50 }, { do: 'produce', topic, keys: 'a' });
     await backUp({ keepMs: 24 * HOUR });
     expect((await world.probe(topic)).result?.topics).toMatchObject([{ records: 3 }]);
@@ -204,7 +211,7 @@ describe('a topic with cleanup.policy=compact,delete', () => {
 
 describe('a backup', () => {
   it('prunes nothing from a topic whose restore begins while it runs', async () => {
-    await backUp();
+    await backUpAndTrim();
     await world.commands.restore(world.cluster, { as: 'trial', until: 0, staging: true });
     const records = world.cluster.restoreRecordsFile;
     world.cluster.restoreRecordsFile = '';
@@ -216,7 +223,7 @@ describe('a backup', () => {
   });
 
   it('prunes nothing in a run that fails', async () => {
-    await backUp();
+    await backUpAndTrim();
     happen({ do: 'wait', hours: 2 });
     const flags = { topics: [], exclude: [], keepMs: HOUR, checkEveryMs: null, allowDataLoss: false };
     expect((await world.commands.backup(flags, {}, { what: 'partition', topic })).status).toBe('NOT_READY');
@@ -251,7 +258,9 @@ describe('a backup', () => {
     begin({ topics: [topic, 'accounts'] });
     const flags = { topics: [topic, 'accounts'], keepMs: HOUR };
     await backUp(flags);
-    happen({ do: 'wait', hours: 2 }, { do: 'delete-topic', topic });
+    happen({ do: 'delete-topic', topic });
+    await backUp(flags);
+    happen({ do: 'wait', hours: 2 });
     expect((await backUp(flags)).result?.notes).toContainEqual(expect.stringContaining('pruned the last of its records'));
     expect([(await backUp(flags)).status, (await backUp({ topics: ['typo'] })).status]).toEqual([0, 'USAGE']);
   });

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { isStaging } from '../../src/model/queries/topics.js';
-import { applyClusterStep, runBackup } from './backup-step.js';
+import { applyClusterStep, noteLiveRecords, runBackup } from './backup-step.js';
 import { checkUnnamedRestore, checkUntil } from './check-selection.js';
 import { damageFile } from './damage-step.js';
 import { recordsOf } from './ledger.js';
@@ -35,6 +35,7 @@ class HistoryRun {
     world.trace.push(`${world.times.length}. ${literalOf(step)}`);
     const records = world.workload.records;
     cluster.now += 1000;
+    noteLiveRecords(world);
     if (step.do === 'backup') await runBackup(world, step);
     else if (step.do === 'damage') await damageFile(world, step);
     else if (step.do === 'restore') {

@@ -159,6 +159,8 @@ function steps(topic: fc.Arbitrary<TopicName>): fc.Arbitrary<Step> {
   return weighted<Step>(
     [55, clusterSteps(topic, false)],
     [28, backup],
+    // A file is pruned only after one run has seen Kafka delete its records, and another follows later.
+    [8, oneOf({ do: 'backup', keepHours: 1 }, { do: 'wait', hours: 2 })],
     [8, restore],
     [3, oneOf({ do: 'restore-again' }, { do: 'restore-again', inFull: true })],
     [3, record({ do: oneOf('damage'), file, how: oneOf('remove', 'shorten', 'flip'), index: fc.nat(7) })],

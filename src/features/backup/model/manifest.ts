@@ -27,6 +27,9 @@ const markSchema = z.object({ offset: count, time: z.number(), crc: count });
 
 const rangeSchema = z.object({ from: count, next: count });
 
+/** Kafka had deleted the records below `offset` by the time `at`. */
+const logStartSchema = z.object({ offset: count, at: time });
+
 const partitionSchema = z.object({
   /** The files cover the source offsets from `first` up to `next`, except for `gaps`. */
   first: count,
@@ -53,6 +56,8 @@ const partitionSchema = z.object({
   gaps: z.object({ ranges: z.array(rangeSchema), records: count }).optional(),
   /** An upper bound of the size of a batch, in bytes. */
   largestBatch: count.optional(),
+  /** How the log start offset has advanced, in ascending order. The last one is from the latest run. */
+  logStarts: z.array(logStartSchema).optional(),
 });
 
 const groupSchema = z.object({
@@ -82,6 +87,8 @@ const copySchema = z.object({
   isUnfinished: z.boolean().optional(),
   /** When a run first found the topic gone from the cluster, or began a newer copy. */
   closedAt: time.nullable(),
+  /** When a run first found that the topic's latest state no longer depends on this copy. */
+  obsoleteAt: time.optional(),
   /** Error messages for the partitions that the last backup of this topic could not read completely. */
   failures: z.array(z.string()),
   replicationFactor: count,
@@ -142,6 +149,7 @@ export type TopicCopy = z.output<typeof copySchema>;
 export type PartitionCopy = z.output<typeof partitionSchema>;
 export type SavedGroup = z.output<typeof groupSchema>;
 export type SavedConnector = z.output<typeof connectorSchema>;
+export type LogStart = z.output<typeof logStartSchema>;
 export type RecordMark = z.output<typeof markSchema>;
 /** The offsets from `from` up to, but not including, `next`. */
 export type OffsetRange = z.output<typeof rangeSchema>;

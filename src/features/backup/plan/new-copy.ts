@@ -13,7 +13,7 @@ export const TOMBSTONES_EXPIRED = 'its last backup is older than delete.retentio
 export interface RunTime {
   readonly now: number;
   readonly clockOffsetMs: number | null;
-  /** Files older than this are pruned. */
+  /** What Kafka had deleted before this time is pruned. */
   readonly cutoff: number;
 }
 

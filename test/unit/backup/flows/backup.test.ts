@@ -131,9 +131,21 @@ describe('backup', () => {
     expect(sizes).toEqual(expected);
   });
 
-  it('prunes the files that are older than --keep', async () => {
+  it('prunes a file once Kafka has had none of its records for --keep', async () => {
     for (const day of [100, 120]) await backUpOn(day);
-    expect(await backUpOn(140)).toMatchObject([{ records: 20, newRecords: 10 }]);
+    expect(await backUpOn(140)).toMatchObject([{ records: 30 }]);
+    log.first = 15;
+    await backUpOn(150);
+    expect(await backUpOn(180)).toMatchObject([{ records: 50 }]);
+    expect(await backUpOn(181)).toMatchObject([{ records: 50, newRecords: 10 }]);
+  });
+
+  it('does not prune records that a new leader has again', async () => {
+    await backUpOn(100);
+    log.first = 10;
+    await backUpOn(101);
+    log.first = 0;
+    expect(await backUpOn(140)).toMatchObject([{ records: 30 }]);
   });
 
   it('prunes a compacted topic only once a newer copy has all of it', async () => {
@@ -143,7 +155,8 @@ describe('backup', () => {
       { records: 20, current: false },
       { records: 30, current: true },
     ]);
-    expect(await backUpOn(160)).toMatchObject([{ records: 40, current: true }]);
+    expect(await backUpOn(160)).toMatchObject([{ records: 20 }, { records: 40 }]);
+    expect(await backUpOn(171)).toMatchObject([{ records: 40 }, { records: 50, current: true }]);
   });
 
   it('starts a new copy of a compacted topic whose tombstones may be gone', async () => {

@@ -36,6 +36,7 @@ import { forEachInParallel, progressReporter, Retrier } from '../../../../run/tr
 import { NO_BACKUP_PARTICIPANT, savedTopicsOf } from '../participants.js';
 import { sumOf } from '../../../../util/collections.js';
 import type { SourceTopic } from '../../model/source-topic.js';
+import { latestTimeOf, withObsoleteCopies } from '../../plan/expiry.js';
 import type { TopicAdditions } from '../../plan/topic-result.js';
 import type { TopicRun } from '../../plan/topic-run.js';
 import { concludeCheckpoints, saveApplications, summarizeCheckpoints } from './checkpoints.js';
@@ -92,7 +93,9 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   const [cutoff, previousAt, { clockOffsetMs }] = [pruningCutoff(keepMs, now, source, report), previous?.at ?? 0, source];
   const context = { ...flow, source, dir, now, cutoff, clockOffsetMs, backupId: identity.id, previousAt, readRestores, hidden };
   const { copies, additions, restores } = await backUpTopics(state, before, context, report);
-  const pruned = await prune(copies, { ...state, restores: restoresInProgress(state, restores) }, request, context, report);
+  const endedAt = latestTimeOf(Date.now(), clockOffsetMs);
+  const finalState = { ...state, restores: restoresInProgress(state, restores) };
+  const pruned = await prune(withObsoleteCopies(copies, endedAt), finalState, request, context, report);
   report.notes.push(...deletionNotes(before, pruned.copies, state));
   const gaps = await reviewGaps(pruned.copies, request);
   const existing = [...state.existing.keys()].filter((topic) => isBackedUp(topic, source));

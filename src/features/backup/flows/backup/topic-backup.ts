@@ -11,6 +11,7 @@ import { partitionName, type PartitionId } from '../../../../model/plan/replicas
 import { couldNotRead, readBounds } from './cluster-state.js';
 import { findTruncation } from './continuity.js';
 import { PartitionCopier, type CopyContext } from './copy-partition.js';
+import { latestTimeOf, withLogStarts } from '../../plan/expiry.js';
 import { compactionSince, type RunTime } from '../../plan/new-copy.js';
 import { PartitionLog } from './partition-log.js';
 import { inspectCopies, repairPartition } from './repair.js';
@@ -156,7 +157,8 @@ export async function finishTopic(
   hasAllOffsets: boolean,
   context: TopicContext,
 ): Promise<TopicOutcome> {
-  const copy = finishedCopyOf(run, laterGroups, hasAllOffsets, context);
+  const finished = finishedCopyOf(run, laterGroups, hasAllOffsets, context);
+  const copy = withLogStarts(finished, run.topic.partitions, latestTimeOf(Date.now(), context.clockOffsetMs));
   const restored = await restoreStatusOf(context.dir, { ...run, copy }, restoreOriginOf(run, context.backupId));
   const open = openTransactionFindings(run);
   const restore = copy.restore && { ...copy.restore, source: restored.source };
