@@ -8,7 +8,7 @@ import { nonDefaultInventoryPath } from '../cli/flags.js';
 export default class Check extends BaseCommand<typeof Check, CheckCommandResult | CheckExplanations> {
   static override summary = 'Run preflight checks on the hosts';
   static override description =
-    'Connects to every host and checks Java, disks, memory, ports, name resolution, clocks, data directories and connectivity between the hosts. Makes no changes. Exits with 0 if all checks pass, 3 if there are warnings or inconclusive checks, 1 if provisioning would fail, and 4 if no host is reachable.';
+    'Connects to every host and checks Java, disks, memory, ports, name resolution, clocks, data directories and connectivity between the hosts. Leaves the hosts unchanged. Exits with 0 if all checks pass, 3 if there are warnings or inconclusive checks, 1 if provisioning would fail, and 4 if no host is reachable.';
   static override examples = [example('--all', 'Include the checks that pass'), example('--explain host.reach', 'Explain a check')];
   static override flags = {
     all: Flags.boolean({ summary: 'Also show findings that are ok.' }),

@@ -8,6 +8,7 @@ import type { Check, CheckReport, HealthVerdict } from '../model/check.js';
 import type { Cluster } from '../model/cluster.js';
 import { resolveClusterOffline } from '../plan/resolve/resolve.js';
 import { preflightChecks } from '../verify/preflight/checks.js';
+import { hostFsync } from '../verify/preflight/fsync.js';
 import { softwareLibraries } from '../verify/preflight/libraries.js';
 import { preflightSummary, preflightStatus } from '../verify/preflight/verdict.js';
 import { hostSsh } from '../verify/checks/ssh.js';
@@ -70,6 +71,8 @@ const hostChecks: readonly Check[] = [
   ...preflightChecks,
   // Only `check` looks for vulnerable libraries. As a preflight check, it would be repeated on every `provision` run.
   softwareLibraries,
+  // Only `check` times the disks, which takes seconds on a slow one.
+  hostFsync,
   ...allChecks.filter(({ id, phase }) => phase === 'any' && id !== hostSsh.id),
 ];
 

@@ -60,3 +60,4 @@ export { deployedProperties } from './static-config.js';
 export { validateChroot, ZK_CHROOT_SCHEMA } from './zk/config/chroot.js';
 export { deployedProviderCa, OAUTH_EXTENSION } from './kraft/security/oauth.js';
 export { configDefsOf } from './kraft/releases/settings.js';
+export { timedFlushConfig } from './flush.js';

@@ -40,6 +40,8 @@ export interface Cluster {
   readonly chroot: string;
   /** Size of the reserve on each data file system; 0 for none, and absent for the default. */
   readonly diskReserveBytes?: number;
+  /** Absent for the default, with which each replica flushes a batch before it is acknowledged. */
+  readonly durability?: 'replicate';
   /** Declared topics first, then the internal topics of fams-ops. */
   readonly topics: readonly Topic[];
   readonly spark: SparkSettings;

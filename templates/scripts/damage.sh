@@ -1,5 +1,6 @@
 # Finds the files of a Kafka or ZooKeeper data directory that are empty, truncated or zeroed, and that the service does not repair by
 # itself. Read-only. Shared by facts.sh and set-aside.sh. All functions work in the current directory.
+# requires: watermarks
 metadata=__cluster_metadata-0
 first_segment=00000000000000000000.log
 max_checksummed=65536 # bytes; the shell needs half a second for a CRC of this size
@@ -66,14 +67,8 @@ is_checkpoint() {
     [ "$(printf %s "$text" | head -n 2 | tr '\n' ' ')" = "0 $(($(printf %s "$text" | wc -l) - 2)) " ]
 }
 
-# A Kafka 0.8 follower without high watermarks deletes all of its records. The file is rightly empty until the directory has a replica.
 scan_watermarks() {
-  [ ! -e meta.properties ] && [ ! -s replication-offset-checkpoint ] || return 0
-  for file in ./*-*[0-9]/*.log; do
-    [ -s "$file" ] && [ ! -e "${file%/*}/partition.metadata" ] || continue
-    report file replication-offset-checkpoint
-    break
-  done
+  ! lacks_watermarks || report file replication-offset-checkpoint
 }
 
 topic_id_line='^topic_id: [A-Za-z0-9_-]{22}$'
@@ -151,14 +146,6 @@ is_snapshot() {
   else
     ! tr '0\000' '.0' <"$1" | grep -aqF "$(printf '%0512d' 0)"
   fi
-}
-
-# offset_of FILE: sets $offset to the number that the name of a segment or snapshot starts with.
-offset_of() {
-  offset=${1##*/}
-  offset=${offset%%[!0-9]*}
-  offset=${offset#"${offset%%[!0]*}"}
-  offset=${offset:-0}
 }
 
 # Kafka loads only the newest snapshot. An older one can take its place if the log reaches back to it.

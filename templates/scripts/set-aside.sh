@@ -104,18 +104,6 @@ restore_topic_id() {
   fi
 }
 
-# segment_watermarks: prints a checkpoint with the start of each active segment. A Kafka 0.8 follower truncates its log to the high
-# watermark, so without one it would delete all of its records.
-segment_watermarks() {
-  set --
-  for replica in *-*[0-9]; do
-    for active in "$replica"/*.log; do :; done
-    offset_of "$active"
-    [ ! -e "$active" ] || set -- "$@" "${replica%-*} ${replica##*-} $offset"
-  done
-  printf '%s\n' 0 $# "$@"
-}
-
 # recovery_points: prints a checkpoint with the start of each replica's second-newest segment. Without one, Kafka would recover every
 # segment, and delete all that follow a bad block.
 recovery_points() {

@@ -63,7 +63,7 @@ export function clusterFromInventory(
   const generation = kafkaGenerationOf(software.kafka.version);
   const spark = sparkSectionOf(inventory);
   const { metrics = false } = inventory;
-  const { diskReserve = 'auto' } = kafkaSectionOf(inventory);
+  const { diskReserve = 'auto', durability } = kafkaSectionOf(inventory);
   const resolvePath = (path: string): string => resolveLocalPath(path, file, options.home);
   const cluster = {
     name: inventory.cluster,
@@ -78,6 +78,7 @@ export function clusterFromInventory(
     ...(metrics !== false && { metrics: metrics === true ? {} : metrics }),
     chroot: kafkaSectionOf(inventory).chroot ?? INVENTORY_DEFAULTS.kafka.chroot,
     ...(diskReserve !== 'auto' && { diskReserveBytes: diskReserve === 'off' ? 0 : parseBytes(diskReserve) }),
+    ...(durability === 'replicate' && { durability }),
     spark: {
       workerCores: spark.workerCores ?? null,
       workerMemory: spark.workerMemory ?? INVENTORY_DEFAULTS.spark.workerMemory,

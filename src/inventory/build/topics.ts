@@ -1,7 +1,7 @@
 import { assignedSpecs } from '../../model/queries/instances.js';
 import { isCompacted, MIN_ISR_KEY, defaultMinIsr } from '../../model/queries/topics.js';
 import { PROBE_TOPIC } from '../../model/queries/internal-topics.js';
-import { kafkaReleaseOf, type KafkaConfigRules, type KafkaGeneration } from '../../kafka/index.js';
+import { kafkaReleaseOf, timedFlushConfig, type KafkaConfigRules, type KafkaGeneration } from '../../kafka/index.js';
 import type { Host, Topic, Cluster } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { INVENTORY_DEFAULTS } from './defaults.js';
@@ -36,7 +36,12 @@ export function buildTopicList(
     const replicationFactor = topic.replicationFactor ?? defaultFactor;
     const explicit = withPlainNumbers(formatConfigValues(topic.config, ['topics', i, 'config'], source), topicKeys);
     const segmentConfig = isCompacted(explicit) ? compactedSegmentConfig(hosts, rules) : {};
-    const config = { ...minIsrConfig(replicationFactor, inherited, shared), ...segmentConfig, ...explicit };
+    const config = {
+      ...minIsrConfig(replicationFactor, inherited, shared),
+      ...segmentConfig,
+      ...timedFlushConfig(explicit, cluster),
+      ...explicit,
+    };
     return {
       name: topic.name,
       partitions: topic.partitions ?? INVENTORY_DEFAULTS.topic.partitions,

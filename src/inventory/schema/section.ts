@@ -138,6 +138,14 @@ const kafka = {
     'Size of the reserve file on each data file system, which the repair of a full disk releases: a size such as 2GiB, off, or auto for 1% of the file system, between 64 MiB and 1 GiB. It never takes more than 5%.',
     { default: 'auto' },
   ).optional(),
+  durability: z
+    .enum(['flush', 'replicate'])
+    .meta({
+      description:
+        'flush: an acknowledged record is on disk at every in-sync replica. replicate: it may still be in their page caches, as by default in Kafka; faster, for hosts that cannot lose power together.',
+      default: 'flush',
+    })
+    .optional(),
 };
 
 const spark = {

@@ -35,6 +35,7 @@ export function zkSessionExpiryWaitScript(
     connect: quoteShellArg(connect),
     members: connect,
     longestSession: String(Math.ceil((TIMEOUT_FACTOR * sessionMs) / 1000) + SLACK_S),
+    watermarks: readTemplate('scripts/watermarks.sh'),
     logDirs: instanceDirsOf(instance, 'log.dirs').map(quoteShellArg).join(' '),
   });
   return { path: `${places.bin}/kafka.before`, text, mode: 0o755 };

@@ -85,6 +85,8 @@ export const collisionKey = (name: string): string => name.replaceAll('.', '_');
 // min.insync.replicas: the ISR size that a partition needs to accept writes with acks=all.
 
 export const MIN_ISR_KEY = 'min.insync.replicas';
+export const FLUSH_MESSAGES_KEY = 'flush.messages';
+export const FLUSH_MS_KEY = 'flush.ms';
 
 /** 2 if there are three or more replicas. With two replicas, a value of 2 would block producers whenever one broker is down. */
 export const defaultMinIsr = (replicationFactor: number): number => (replicationFactor >= 3 ? 2 : 1);

@@ -2,9 +2,10 @@
 import type { TopicState } from '../../model/observed.js';
 import type { Consequence } from '../../model/plan/consequence.js';
 import { KAFKA_INTERNAL_TOPICS } from '../../model/queries/internal-topics.js';
-import { cleanupPolicies, MIN_ISR_KEY } from '../../model/queries/topics.js';
+import { cleanupPolicies, FLUSH_MESSAGES_KEY, MIN_ISR_KEY } from '../../model/queries/topics.js';
 import { groupBy } from '../../util/collections.js';
 import { formatList, pluralize } from '../../util/text.js';
+import type { DefaultsChange } from './broker-defaults.js';
 import { readableSetting } from './drop-rules.js';
 import type { SettingsChange } from './record-loss.js';
 
@@ -36,6 +37,11 @@ const RULES: Readonly<Record<string, SettingRule>> = {
     effect: 'every record needs a key',
   },
   [MIN_ISR_KEY]: { kind: 'weakens-durability', applies: isLower, effect: 'a write with acks=all is acknowledged with fewer replicas' },
+  [FLUSH_MESSAGES_KEY]: {
+    kind: 'weakens-durability',
+    applies: (before, after) => before === '1' && after !== '1',
+    effect: 'a power cut of all replicas loses acknowledged records',
+  },
   [UNCLEAN_KEY]: {
     kind: 'weakens-durability',
     applies: isEnabled,
@@ -69,6 +75,16 @@ export function settingWarnings(changes: readonly SettingsChange[], areNew = fal
     key: text,
     text: `${formatList([...new Set(same.map(({ topic }) => topic))])}: ${text}`,
   }));
+}
+
+/** One warning for the cluster, because the default also applies to internal and future topics. */
+export function flushCostWarnings(brokers: readonly DefaultsChange[]): readonly Consequence[] {
+  if (!brokers.some(({ before, after }) => before[FLUSH_MESSAGES_KEY] !== '1' && after[FLUSH_MESSAGES_KEY] === '1')) return [];
+  const text =
+    'the brokers will flush each batch to disk before they acknowledge it, so that a power cut loses no record. On an SSD, that ' +
+    'halves the peak throughput and adds about 2 ms to a write; "fams-ops check" measures your disks. If the hosts cannot lose ' +
+    'power together, "kafka.durability: replicate" turns it off';
+  return [{ kind: 'affects-clients', key: FLUSH_MESSAGES_KEY, text }];
 }
 
 /** For a partition that has no leader now, the election is no longer a mere possibility. */

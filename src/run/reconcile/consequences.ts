@@ -10,7 +10,7 @@ import type { Consequence } from '../../model/plan/consequence.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { activeTopics, indexByName } from '../../model/queries/topics.js';
 import { brokerDefaultsOf, type DefaultsChange } from '../../plan/consequences/broker-defaults.js';
-import { settingWarnings, uncleanElectionLosses, WARNED_KEYS } from '../../plan/consequences/client-effects.js';
+import { flushCostWarnings, settingWarnings, uncleanElectionLosses, WARNED_KEYS } from '../../plan/consequences/client-effects.js';
 import type { LogInspector } from '../../plan/consequences/count-dropped.js';
 import { DROP_KEYS } from '../../plan/consequences/drop-rules.js';
 import { effectsOf } from '../../plan/consequences/effects.js';
@@ -32,8 +32,8 @@ export async function findConsequences(stages: readonly Stage[], observed: Clust
     stages.flatMap(({ actions }) => actions),
     observed,
   );
-  const consequences = [...effects.consequences, ...newTopicWarnings(effects.created, resolved)];
   const fromFiles = brokerDefaultsOf(observed, brokerConfigs);
+  const consequences = [...effects.consequences, ...newTopicWarnings(effects.created, resolved), ...flushCostWarnings(fromFiles)];
   if (!metadata.ok) {
     const plansTopics = stages.some(({ id }) => id === 'topics');
     const snapshot = plansTopics ? await run.dependencies.lastSnapshot(lockHostsOf(run.cluster, run.connections).places) : null;

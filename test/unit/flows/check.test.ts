@@ -31,6 +31,7 @@ it(
       new Set([
         'host.ssh',
         ...preflightChecks.filter((one) => !featurePreflightChecks.includes(one)).map(({ id }) => id),
+        'host.fsync',
         'host.disk',
         'host.clock',
         'host.boot',
@@ -86,6 +87,7 @@ it('explains every check, and rejects an unknown check id', () => {
   expect(explained.map(({ id }) => id)).toEqual([
     'host.ssh',
     ...preflightChecks.map(({ id }) => id),
+    'host.fsync',
     'host.disk',
     'host.clock',
     'host.boot',

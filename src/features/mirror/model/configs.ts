@@ -3,7 +3,7 @@
 // topics also get a retention, because Kafka Streams purges them only on the primary.
 import { HEADROOM_KEYS, isPortableConfig } from './claims.js';
 import { retentionOf, type Retention } from '../../../model/queries/topic-settings.js';
-import { isRepartitionTopic, isCompacted } from '../../../model/queries/topics.js';
+import { FLUSH_MESSAGES_KEY, FLUSH_MS_KEY, isRepartitionTopic, isCompacted } from '../../../model/queries/topics.js';
 import type { Topic } from '../../../model/cluster.js';
 import type { CopiedConfig, MirrorRecord } from './state.js';
 import type { TopicAlteration } from '../../../model/kafka-admin.js';
@@ -104,7 +104,9 @@ export function configToCopy(source: MirrorTopic, { member, topics, topicDefault
     (copy === undefined || !Object.hasOwn(topicDefaults, key) || (key === RETENTION_KEY && isPurgedByStreams(source)))
       ? true
       : value !== (topicDefaults[key] ?? value) || (copy === undefined ? PINNED_KEYS.includes(key) : copy.config[key] === value);
-  const config = pick(source.effective, (key, value) => isPortableConfig(key) && !Object.hasOwn(declared, key) && isNeeded(key, value));
+  // Whether brokers must flush depends on their own hosts, so the primary's kafka.durability does not reach the copies.
+  const offered = pick(source.effective, (key) => Object.hasOwn(source.config, key) || ![FLUSH_MESSAGES_KEY, FLUSH_MS_KEY].includes(key));
+  const config = pick(offered, (key, value) => isPortableConfig(key) && !Object.hasOwn(declared, key) && isNeeded(key, value));
   return { topic: source.name, config, hasHeadroom: true };
 }
 

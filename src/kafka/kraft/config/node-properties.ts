@@ -6,6 +6,7 @@ import type { Instance, ResolvedInstances } from '../../../model/component.js';
 import { formatPropertyLines, renderProperties } from '../../../service-files/formats/properties.js';
 import { readTemplate } from '../../../service-files/formats/templates.js';
 import type { HostDirs } from '../../../service-files/paths.js';
+import { flushProperties } from '../../flush.js';
 import { brokerConfigsForControllers } from './cluster-settings.js';
 import { quorumBootstrapServers, securityProperties } from '../node-layout.js';
 
@@ -19,6 +20,7 @@ export function renderNodeProperties(
 ): string {
   const brokers = instancesOf(resolved, KAFKA_COMPONENT).length;
   const { config } = instance.settings;
+  const isBroker = instance.component === KAFKA_COMPONENT;
   return renderProperties({
     template: readTemplate(template),
     values: {
@@ -28,8 +30,11 @@ export function renderNodeProperties(
       minInsyncReplicas: String(defaultMinIsr(brokers)),
       ...extraValues,
     },
-    blocks: { entry: securityProperties(instance, places, resolved) },
-    config: instance.component === KAFKA_COMPONENT ? config : { ...brokerConfigsForControllers(resolved.cluster.hosts), ...config },
+    blocks: {
+      entry: securityProperties(instance, places, resolved),
+      ...(isBroker && { flush: flushProperties(instance, resolved.cluster) }),
+    },
+    config: isBroker ? config : { ...brokerConfigsForControllers(resolved.cluster.hosts), ...config },
   });
 }
 

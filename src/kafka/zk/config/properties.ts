@@ -8,6 +8,7 @@ import { zookeeperConnect } from '../zookeeper/connect-string.js';
 import { logCleanerConfig } from './compaction.js';
 import { isCompacted, defaultMinIsr } from '../../../model/queries/topics.js';
 import { defaultReplicationFactor } from '../../../model/queries/internal-topics.js';
+import { flushProperties } from '../../flush.js';
 import { maxRecordBytes, replicaFetchMaxBytes } from '../../message-size.js';
 
 const settingsOf = memoizePerCluster((resolved): readonly ComponentSettings[] =>
@@ -31,7 +32,7 @@ export function serverProperties(instance: Instance, resolved: ResolvedInstances
       minInsyncReplicas: String(defaultMinIsr(brokers.length)),
       replicaFetchMaxBytes: String(fetchMaxBytes(resolved)),
     },
-    blocks: { cleanerBuffer: cleanerBuffer(instance, resolved) },
+    blocks: { cleanerBuffer: cleanerBuffer(instance, resolved), flush: flushProperties(instance, resolved.cluster) },
     config: instance.settings.config,
   });
 }

@@ -110,6 +110,18 @@ describe.each(SHELLS)('%s', (shell) => {
     expect(existsSync(host.mark)).toBe(true);
   });
 
+  it('rebuilds an empty checkpoint of the high watermarks, and keeps any other', { timeout: LONG }, async () => {
+    const host = broker([NO_ZNODES]);
+    const [checkpoint, replica] = [join(dirname(host.mark), 'replication-offset-checkpoint'), join(dirname(host.mark), 'web-1-0')];
+    mkdirSync(replica);
+    for (const offset of ['0', '80']) writeFileSync(join(replica, `${offset.padStart(20, '0')}.log`), 'records');
+    writeFileSync(checkpoint, '');
+    expect(await run(host)).toMatch(/^\S+ fams-ops: rebuilt the empty replication-offset-checkpoint in .*kafka-logs\nbroker\n$/);
+    expect(readFileSync(checkpoint, 'utf8')).toBe('0\n1\nweb-1 0 80\n');
+    writeFileSync(checkpoint, '0\n1\nweb-1 0 95\n');
+    expect([await run(host), readFileSync(checkpoint, 'utf8')]).toEqual(['broker\n', '0\n1\nweb-1 0 95\n']);
+  });
+
   it('reports what it is waiting for, and exits on SIGTERM', { timeout: LONG }, async () => {
     const host = broker([CONNECTION_LOSS]);
     const child = spawn(shell, [...args, host.script], { stdio: 'ignore' });
