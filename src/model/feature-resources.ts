@@ -9,8 +9,6 @@ export interface FeatureResources {
   readonly unconsumedTopics: readonly string[];
   /** The principals of the feature's certificates. */
   readonly principals: readonly string[];
-  /** Whether topics may have aborted transactions of the feature, which consumers must skip. */
-  readonly needsReadCommitted: boolean;
   readonly ownsAcl: (acl: Acl) => boolean;
   readonly withoutOwnAccess: (state: CredentialsAndAcls) => CredentialsAndAcls;
   /** A declared topic with the configs that the feature has given it, which are no drift. @param actual the topic's own configs */
@@ -23,7 +21,6 @@ const NONE: FeatureResources = {
   topics: [],
   unconsumedTopics: [],
   principals: [],
-  needsReadCommitted: false,
   ownsAcl: () => false,
   withoutOwnAccess: (state) => state,
   withOwnConfigs: (topic) => topic,

@@ -3,8 +3,9 @@
 work=$(mktemp -d "$5/console.XXXXXX") || could_not_run "cannot create a temporary directory in $5"
 trap 'rm -rf "$work"' EXIT
 mkfifo "$work/records" || could_not_run "cannot create a named pipe in $5"
+# An open transaction of another producer must not hide the line.
 exec_tool kafka-console-consumer.sh --bootstrap-server "$1" --command-config "$2" --topic "$3" --from-beginning \
-  >"$work/records" 2>"$work/said" &
+  --isolation-level read_uncommitted >"$work/records" 2>"$work/said" &
 consumer=$!
 enforce_timeout "$consumer"
 seen=1

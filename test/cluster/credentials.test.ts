@@ -127,7 +127,7 @@ describeCluster('credentials', options, ({ bed, fams, faults, kcat }) => {
   it('lets every client log in with every kind of credential', async () => {
     const sent: string[] = [];
     for (const user of ['shop', 'billing', 'erp'])
-      for (const format of CLIENT_FORMATS.filter((one) => one !== 'spark')) {
+      for (const format of CLIENT_FORMATS.filter((one) => one !== 'spark' && one !== 'java-share')) {
         sent.push(`${user} ${format}`);
         expect(await send(await configFor(user, format), format, `${user} ${format}`), `${user} ${format}`).toBe('sent');
       }

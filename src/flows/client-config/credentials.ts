@@ -24,7 +24,6 @@ import {
 } from './formats.js';
 import { stagePrivateFiles } from './private-files.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
-import { featureResourcesOf } from '../../model/feature-resources.js';
 import { userPrincipalOf, credentialOf, describePasswordSource, hasCertificate } from '../../model/queries/users.js';
 import { notReady, type LoginRequest, type LoginOptions, type PreparedLogin } from './login.js';
 import { generatedPasswordLogin, suppliedPasswordLogin } from './passwords.js';
@@ -99,7 +98,6 @@ async function writeClientConfig(run: Run, request: LoginRequest, format: Client
     login,
     caCertificates: clientCaCertificates(resolved.trust?.authorities ?? '', resolved.trust),
     group: exampleGroupId(user.groups),
-    needsReadCommitted: featureResourcesOf(resolved).needsReadCommitted,
     brokers: hasCertificate(user) ? certificateBootstrapServers(run.cluster) : bootstrapInfoOf(run.cluster).brokers.split(','),
   };
   const files = clientConfigFiles(format, settings, path);

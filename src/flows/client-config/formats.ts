@@ -2,12 +2,13 @@
 import { escapePropertyValue } from '../../service-files/formats/properties.js';
 import { readProperties } from '../../service-files/formats/properties-parser.js';
 import { basename } from 'node:path';
+import { READ_COMMITTED_LINES } from '../../model/queries/isolation-level.js';
 import { SCRAM_SETTINGS } from '../../model/queries/users.js';
 import { AppError } from '../../errors/app-error.js';
 import type { ClientLogin } from '../../model/acls.js';
 import { javaTokenLogin, kafkajsTokenLogin, librdkafkaTokenLogin, type TokenLogin } from './token-formats.js';
 
-export const CLIENT_FORMATS = ['java', 'kcat', 'kafkajs', 'python', 'spark'] as const;
+export const CLIENT_FORMATS = ['java', 'java-share', 'kcat', 'kafkajs', 'python', 'spark'] as const;
 export type ClientFormat = (typeof CLIENT_FORMATS)[number];
 
 export interface ClientSettings {
@@ -21,8 +22,6 @@ export interface ClientSettings {
   readonly caCertificates: string;
   /** A consumer group that the user's ACLs allow; null if there is none. */
   readonly group: string | null;
-  /** Whether topics may have aborted transactions that no application has written. The other clients read committed records by default. */
-  readonly needsReadCommitted?: boolean;
 }
 
 interface ClientConfigFile {
@@ -43,10 +42,6 @@ const MECHANISM = SCRAM_SETTINGS.mechanism;
 /** kcat limits config lines to 512 bytes. One bootstrap server is enough to discover the rest. */
 const MAX_KCAT_BROKERS = 8;
 const MAX_KCAT_VALUE_BYTES = 490;
-
-const READ_COMMITTED = `# Without this, a consumer may get mirrored records twice. A share consumer rejects it: set share.isolation.level on its group instead.
-isolation.level=read_committed
-`;
 
 const caFileOf = (path: string): string => `${path}.ca.pem`;
 const providerCaFileOf = (path: string): string => `${path}.oauth-ca.pem`;
@@ -69,6 +64,11 @@ function javaLogin(login: ClientSettings['login']): string {
   const jaas = `org.apache.kafka.common.security.scram.ScramLoginModule required username="${user}" password=${jaasString(password)};`;
   return `security.protocol=SASL_SSL\nsasl.mechanism=${MECHANISM}\nsasl.jaas.config=${escapePropertyValue(jaas)}`;
 }
+
+const javaConnection = ({ brokers, login, caCertificates }: ClientSettings): string => `bootstrap.servers=${brokers.join()}
+${javaLogin(login)}
+ssl.truststore.type=PEM
+ssl.truststore.certificates=${escapePemForProperties(caCertificates)}`;
 
 /** @throws AppError USAGE */
 function librdkafkaLogin(login: ClientSettings['login']): Readonly<Record<string, string>> {
@@ -102,18 +102,19 @@ const RENDERERS: Readonly<Record<Exclude<ClientFormat, 'spark'>, Renderer>> = {
   java: {
     fileName: (user) => `${user}.properties`,
     comment: '#',
-    text: ({
-      login,
-      brokers,
-      caCertificates,
-      group,
-      needsReadCommitted,
-    }) => `# For Java clients. Also works with the Kafka command-line tools: --command-config FILE
-bootstrap.servers=${brokers.join()}
-${javaLogin(login)}
-ssl.truststore.type=PEM
-ssl.truststore.certificates=${escapePemForProperties(caCertificates)}
-${group === null ? '' : `# Leave this out of the options of a Spark query, which needs no consumer group and warns of one.\ngroup.id=${escapePropertyValue(group)}\n`}${needsReadCommitted === true ? READ_COMMITTED : ''}`,
+    text: (settings) => `# For Java clients. Also works with the Kafka command-line tools: --command-config FILE
+${javaConnection(settings)}
+${settings.group === null ? '' : `# Leave this out of the options of a Spark query, which needs no consumer group and warns of one.\ngroup.id=${escapePropertyValue(settings.group)}\n`}${READ_COMMITTED_LINES.join('\n')}
+`,
+  },
+  'java-share': {
+    fileName: (user) => `${user}.share.properties`,
+    comment: '#',
+    text: (
+      settings,
+    ) => `# For a Java share consumer. It gets aborted records unless its group has the config share.isolation.level=read_committed.
+${javaConnection(settings)}
+${settings.group === null ? '' : `group.id=${escapePropertyValue(settings.group)}\n`}`,
   },
   kcat: {
     fileName: (user) => `${user}.kcat`,

@@ -1,4 +1,5 @@
 // The Kafka 4 (KRaft) generation: its releases, components, checks and rules.
+import { READ_COMMITTED_LINES } from '../../model/queries/isolation-level.js';
 import { kraftConfigKeysOf, NEWEST_RELEASE_CONFIG_KEYS, numericBrokerDefaults } from './config/keys.js';
 import { controllerSpec } from './controller-spec.js';
 import type { KafkaGeneration, KafkaRelease, KafkaConfigRules } from '../generation.js';
@@ -88,7 +89,7 @@ export const kafka4: KafkaGeneration = {
   ],
   clients: {
     endpoint: (host, access) => advertisedEndpointOf(host, access, clientPortKey(access)),
-    settings: ({ release, brokers }) => [`# Kafka ${release}`, `bootstrap.servers=${brokers}`],
+    settings: ({ release, brokers }) => [`# Kafka ${release}`, `bootstrap.servers=${brokers}`, ...READ_COMMITTED_LINES],
   },
   toolCommands: kraftToolCommands,
   refusals: (resolved, facts, metadata) => [

@@ -11,6 +11,7 @@ import type { Host } from '../../model/cluster.js';
 import type { PlannedCertificate, ClusterMembershipFiles } from '../../model/membership.js';
 import type { CertificateName, ClusterPki, CertificateValidity } from '../../model/pki.js';
 import { instanceEndpoint, instancesOf, KAFKA_COMPONENT } from '../../model/queries/instances.js';
+import { READ_COMMITTED_LINES } from '../../model/queries/isolation-level.js';
 import { fillTemplate, readTemplate } from '../../service-files/formats/templates.js';
 import { escapePropertyValue, renderProperties } from '../../service-files/formats/properties.js';
 import { buildJvmService, runningConfigCopyPath, type JvmService } from '../../service-files/jvm-service.js';
@@ -116,13 +117,21 @@ export function kraftNodeLayout(spec: ComponentSpec, instance: Instance, resolve
     software: bundles,
     logs: [`${component}.log`, `${component}.out`],
   });
+  const tools = toolsProperties(places, resolved);
   return {
     ports: [...own.ports, ...exporter.ports],
     connectsTo: own.connectsTo,
     dirs: baseDirLayout(host, places),
     dataDirs,
     bundles,
-    files: [clusterId, confFile('tools.properties', toolsProperties(places, resolved)), ...oauth.files, ...files, ...own.files],
+    files: [
+      clusterId,
+      confFile('tools.properties', `${tools}${READ_COMMITTED_LINES.join('\n')}\n`),
+      confFile('tools-share.properties', tools),
+      ...oauth.files,
+      ...files,
+      ...own.files,
+    ],
     membership: { clusterId: clusterId.path, truststore: caCertPath(places), ...own.membership },
     certificates: [nodeCertificate(instance, places, resolved), ...(own.certificates ?? [])],
     ...(own.listenerCertificate && { listenerCertificate: own.listenerCertificate }),

@@ -1,3 +1,5 @@
+import { READ_COMMITTED_PROPERTY } from './isolation-level.js';
+
 /** The Java client properties for a cluster without authentication. @param zookeeper null with KRaft */
 export const plaintextPropertiesOf = ({
   brokers,
@@ -7,5 +9,7 @@ export const plaintextPropertiesOf = ({
   readonly zookeeper: string | null;
 }): Readonly<Record<string, string>> => ({
   'bootstrap.servers': brokers,
-  ...(zookeeper !== null && { 'metadata.broker.list': brokers, 'zookeeper.connect': zookeeper }),
+  ...(zookeeper === null
+    ? Object.fromEntries([READ_COMMITTED_PROPERTY])
+    : { 'metadata.broker.list': brokers, 'zookeeper.connect': zookeeper }),
 });

@@ -7,7 +7,6 @@ kafka = json.load(open(os.environ["FAMS_OPS_KAFKA_OPTIONS"]))
 spark = SparkSession.builder.getOrCreate()
 
 records = (spark.readStream.format("kafka").options(**kafka)
-    .option("kafka.isolation.level", "read_committed")
     .option("subscribe", source).option("startingOffsets", "earliest").load())
 number = F.substring_index(F.col("value").cast("string"), " ", 1).cast("long")
 if IS_BROKEN:

@@ -8,7 +8,7 @@ import { KAFKA_4_SOFTWARE, softwareJars } from './kafka-jars.js';
 import { SMALL_JVM } from './steady-producer.js';
 
 /** Spark has its own suite, client-config-spark. */
-export type ProducerFormat = Exclude<ClientFormat, 'spark'>;
+export type ProducerFormat = Exclude<ClientFormat, 'spark' | 'java-share'>;
 
 const MODULES = fileURLToPath(new URL('../../../node_modules', import.meta.url));
 

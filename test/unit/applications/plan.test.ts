@@ -15,6 +15,21 @@ import { decideServiceActions } from '../../../src/flows/services.js';
 
 const resolvedWith = (keys: object) => resolveClusterFromInventory(clusterWith(keys));
 
+it('makes every Java client of an application read committed records, except a share consumer', () => {
+  const { files } = totalsOf(resolvedWith({})).placed.layout;
+  const isolationIn = (suffix: string) =>
+    files
+      .find(({ path }) => path.endsWith(suffix))
+      ?.text.split('\n')
+      .filter((line) => line.includes('isolation'));
+  expect(['.kafka.json', '.kafka.properties', '.spring.properties', '.kafka-share.properties'].map(isolationIn)).toEqual([
+    ['  "kafka.isolation.level": "read_committed"'],
+    ['isolation.level=read_committed'],
+    ['consumer', 'streams'].map((scope) => `spring.kafka.${scope}.properties.isolation.level=read_committed`),
+    [],
+  ]);
+});
+
 it('provision names the applications that launch would change', () => {
   const facts = provisioned(resolvedWith({}));
   expect(pendingApplicationNotes({ resolved: resolvedWith({}), facts })).toEqual([]);

@@ -21,9 +21,10 @@ describe('the client config for Kafka 4', () => {
     expect(properties.get('ssl.truststore.certificates')).toBe(PEM.trimEnd());
   });
 
-  it('has only the bootstrap servers for a plaintext listener', () => {
+  it('has no security settings for a plaintext listener', () => {
     expect([...readProperties(clientConfigText({ ...KAFKA_4_CONFIG, authorities: null }))]).toEqual([
       ['bootstrap.servers', '10.0.0.1:9093'],
+      ['isolation.level', 'read_committed'],
     ]);
   });
 

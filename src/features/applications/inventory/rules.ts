@@ -7,7 +7,7 @@ import { isApplication } from '../../../model/queries/applications.js';
 import { sparkGenerationOf, supportedSparkVersions } from '../../streaming/index.js';
 import { applicationsOf, isPython, sharedStorageOf, usesJvm, usesSpark, type Application } from '../model/settings.js';
 import { RESERVED_APPLICATION_PROPERTIES } from '../model/spark-properties.js';
-import { APPLICATION_VARIABLES, referencesIn, TLS_VARIABLES } from '../model/variables.js';
+import { APPLICATION_VARIABLES, KAFKA_4_VARIABLES, referencesIn } from '../model/variables.js';
 import { checkPackages } from './packages.js';
 
 type Report = (keys: readonly (string | number)[], message: string, hint: string) => void;
@@ -127,7 +127,7 @@ function checkVariables({ env, secretsEnv, args, program }: Application, report:
 
 /** Only warns, because the program or its shell may expand the text itself. */
 function checkReferences({ args, env, config, jvmOptions, program }: Application, { cluster }: FeatureRuleContext, warn: Report): void {
-  const missing: readonly string[] = sparkGenerationOf(cluster).hasLegacyClient ? TLS_VARIABLES : [];
+  const missing: readonly string[] = sparkGenerationOf(cluster).hasLegacyClient ? KAFKA_4_VARIABLES : [];
   const known: readonly string[] = APPLICATION_VARIABLES.filter((name) => !missing.includes(name));
   const command = program.command.includes('-c') ? [] : program.command;
   for (const [key, texts] of Object.entries({ args, env, config, jvmOptions, command }))

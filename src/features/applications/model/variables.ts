@@ -1,6 +1,11 @@
 // The variables that every application gets, and that its `args` and `env` may refer to. Variables.java expands them.
 
-export const TLS_VARIABLES = ['FAMS_OPS_KAFKA_CA_FILE', 'FAMS_OPS_KAFKA_CERT_FILE', 'FAMS_OPS_KAFKA_KEY_FILE'] as const;
+export const KAFKA_4_VARIABLES = [
+  'FAMS_OPS_KAFKA_SHARE_PROPERTIES',
+  'FAMS_OPS_KAFKA_CA_FILE',
+  'FAMS_OPS_KAFKA_CERT_FILE',
+  'FAMS_OPS_KAFKA_KEY_FILE',
+] as const;
 
 export const APPLICATION_VARIABLES = [
   'FAMS_OPS_APPLICATION',
@@ -10,7 +15,7 @@ export const APPLICATION_VARIABLES = [
   'FAMS_OPS_KAFKA_OPTIONS',
   'FAMS_OPS_KAFKA_PROPERTIES',
   'FAMS_OPS_KAFKA_SPRING',
-  ...TLS_VARIABLES,
+  ...KAFKA_4_VARIABLES,
 ] as const;
 
 export type ApplicationVariable = (typeof APPLICATION_VARIABLES)[number];

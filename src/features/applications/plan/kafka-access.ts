@@ -2,6 +2,7 @@
 import { basename } from 'node:path/posix';
 import type { Instance, PlannedFile, ResolvedInstances } from '../../../model/component.js';
 import { instanceEndpoint, instancesOf, KAFKA_COMPONENT } from '../../../model/queries/instances.js';
+import { READ_COMMITTED_PROPERTY } from '../../../model/queries/isolation-level.js';
 import type { JobKafkaClientFiles } from '../../../model/spark-generation.js';
 import { formatPropertyLines } from '../../../service-files/formats/properties.js';
 import { sparkGenerationOf } from '../../streaming/index.js';
@@ -37,18 +38,21 @@ export function kafkaAccessOf(
   const brokers = instancesOf(resolved, KAFKA_COMPONENT)
     .map((broker) => instanceEndpoint(broker, brokerPort))
     .join(',');
-  const entriesWith = (pathOf: (path: string) => string): Entries => [
+  const connectionWith = (pathOf: (path: string) => string): Entries => [
     ['bootstrap.servers', brokers],
     ...(client === null
       ? zookeeperEntries(brokers, resolved)
       : mtlsEntries(pathOf(client.certificate.path), pathOf(client.truststore.path))),
   ];
+  const isolation: Entries = client === null ? [] : [READ_COMMITTED_PROPERTY];
+  const entriesWith = (pathOf: (path: string) => string): Entries => [...connectionWith(pathOf), ...isolation];
   const options = entriesWith((path) => (hasExecutors ? basename(path) : path)).map(([key, value]) => [`kafka.${key}`, value] as const);
   const files = Object.entries({
     FAMS_OPS_KAFKA_PROPERTIES: propertiesFile(`${prefix}.kafka.properties`, entriesWith(String)),
+    ...(client && { FAMS_OPS_KAFKA_SHARE_PROPERTIES: propertiesFile(`${prefix}.kafka-share.properties`, connectionWith(String)) }),
     FAMS_OPS_KAFKA_OPTIONS: jsonFile(`${prefix}.kafka.json`, options),
     FAMS_OPS_KAFKA_CONFIG: jsonFile(`${prefix}.librdkafka.json`, [['bootstrap.servers', brokers], ...librdkafkaEntries(client, resolved)]),
-    FAMS_OPS_KAFKA_SPRING: propertiesFile(`${prefix}.spring.properties`, springEntries(brokers, entriesWith(String))),
+    FAMS_OPS_KAFKA_SPRING: propertiesFile(`${prefix}.spring.properties`, springEntries(brokers, connectionWith(String), isolation)),
   });
   return {
     client,
@@ -87,13 +91,19 @@ const librdkafkaEntries = (client: JobKafkaClientFiles | null, { cluster }: Reso
         ['ssl.key.location', client.certificate.path],
       ];
 
-/** The settings of one kind of client win over the common ones, and a jar often has `localhost` in those. */
-const springEntries = (brokers: string, entries: Entries): Entries => [
+/**
+ * The settings of one kind of client win over the common ones, and a jar often has `localhost` in those.
+ * @param isolation not among the common ones, where Spring Boot's default for consumers would override it, and a share consumer reject it
+ */
+const springEntries = (brokers: string, entries: Entries, isolation: Entries): Entries => [
   ['spring.cloud.stream.kafka.binder.brokers', brokers],
   ...['', 'consumer.', 'producer.', 'streams.'].flatMap((scope): Entries => [
     [`spring.kafka.${scope}bootstrap-servers`, brokers],
     ...entries.map(([key, value]) => [`spring.kafka.${scope}properties.${key}`, value] as const),
   ]),
+  ...['consumer', 'streams'].flatMap((scope) =>
+    isolation.map(([key, value]) => [`spring.kafka.${scope}.properties.${key}`, value] as const),
+  ),
 ];
 
 const zookeeperEntries = (brokers: string, resolved: ResolvedInstances): Entries => [

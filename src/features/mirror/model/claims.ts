@@ -69,12 +69,6 @@ export function withMirrorConfigs(topic: Topic, actual: Topic['config'], { mirro
   return { ...topic, config: { ...Object.fromEntries(kept), ...topic.config, ...Object.fromEntries(raised) } };
 }
 
-/** Whether the cluster is or was a standby, so that its topics may have aborted transactions of the mirror. */
-export function hasMirroredRecords({ mirror }: Recorded): boolean {
-  const record = mirror?.record ?? null;
-  return record !== null && (record.epoch > 1 || (record.endedAs ?? record.role) === 'standby');
-}
-
 export function requireWritesAllowed(topic: string, resolved: Recorded): void {
   const record = mirrorRecordOf(resolved);
   if (record === null || (record.role === 'primary' && record.phase === null) || !record.topics.some(({ name }) => name === topic)) return;
@@ -92,7 +86,6 @@ export function mirrorResourcesOf(resolved: Recorded): FeatureResources {
     // mirror.groups judges the offsets of their groups.
     unconsumedTopics: record?.role === 'standby' ? mirrored : [],
     principals: [MIRROR_WRITER],
-    needsReadCommitted: hasMirroredRecords(resolved),
     ownsAcl: (acl) => belongsToMirror(acl, record),
     withoutOwnAccess: (state) => withoutMirrorAccess(state, resolved),
     withOwnConfigs: (topic, actual) => withMirrorConfigs(topic, actual, resolved),

@@ -40,6 +40,13 @@ it('puts the CA certificates, credentials and group id in the Java properties', 
   expect(properties.get('group.id')).toBe('my-shop');
 });
 
+it('makes Java and Spark read committed records, and gives a share consumer the same without that key', () => {
+  const { 'isolation.level': level, ...others } = Object.fromEntries(readProperties(textOf('java')));
+  expect(level).toBe('read_committed');
+  expect(JSON.parse(textOf('spark'))).toMatchObject({ 'kafka.isolation.level': 'read_committed' });
+  expect(Object.fromEntries(readProperties(textOf('java-share')))).toEqual(others);
+});
+
 it('gives Spark the Java properties as options, without a group id', () => {
   const options: unknown = JSON.parse(textOf('spark'));
   expect(options).toMatchObject({ 'kafka.security.protocol': 'SASL_SSL', 'kafka.ssl.truststore.certificates': (PEM + PEM).trimEnd() });

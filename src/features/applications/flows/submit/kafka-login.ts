@@ -10,6 +10,7 @@ import type { UserAdmin } from '../../../../model/kafka-admin.js';
 import type { LiveCluster } from '../../../../model/live.js';
 import { diffUserAcls, isOptionalAcl } from '../../../../model/queries/acls.js';
 import { instanceEndpoint, instancesOf, KAFKA_COMPONENT } from '../../../../model/queries/instances.js';
+import { READ_COMMITTED_PROPERTY } from '../../../../model/queries/isolation-level.js';
 import { plaintextPropertiesOf } from '../../../../model/queries/plaintext-client.js';
 import { hasQuotaDrift, quotaChangesFor } from '../../../../model/queries/quotas.js';
 import { submitCertificateNameOf, submitPrincipalOf } from '../../../../model/queries/submit-principals.js';
@@ -92,6 +93,7 @@ export async function createKafkaLogin(
     'ssl.keystore.certificate.chain': `\${env:${CHAIN_VARIABLE}}`,
     'ssl.truststore.type': 'PEM',
     'ssl.truststore.certificates': resolved.trust.authorities,
+    ...Object.fromEntries([READ_COMMITTED_PROPERTY]),
   };
   const chain = [certificate, ...certificatesIn(ca.certificate).slice(1)].join('');
   return { properties, secrets: { [KEY_VARIABLE]: key, [CHAIN_VARIABLE]: chain }, pem: { authorities: resolved.trust.authorities, chain } };
