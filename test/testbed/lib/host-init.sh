@@ -150,6 +150,8 @@ mount_root
 install_key
 mount_java
 tune_jvms
+# A power cut must not undo the installation of the host.
+[[ $disk != loop:* ]] || sync -f "$dir/disk"
 mount_kernel
 start_network
 become_init
