@@ -175,4 +175,6 @@ put_digest
 # Keep only the unpacked tree, because archives would fill small disks. After a failure the archive stays and is not uploaded again.
 rm -rf -- "$tree"
 rm -f -- "${archive%-*}"-*.tgz
+# Linux would keep the tree in memory for half a minute, and a power cut would leave empty files. Nothing needs to wait for the disk.
+sync -f "$home" </dev/null >/dev/null 2>&1 &
 answer changed
