@@ -88,7 +88,7 @@ const powerOff: Fault = ({ host }, random) => ({
   title: `power off host ${host}`,
   seconds: random.between(1, 40),
   inject: async ({ bed }) => {
-    await bed.kill(host);
+    await bed.powerCut(host);
     return () => bed.boot(host);
   },
 });
@@ -104,7 +104,7 @@ const lateAddress: Fault = ({ host, clusterHosts, hasCorruptReplica = false }, r
         const { code, stderr } = await bed.network(one, ['ip', 'addr', verb, `${bed.address(one)}/24`, 'dev', 'eth0']);
         if (code !== 0) throw new Error(`ip addr ${verb} on host ${one}: ${stderr}`);
       };
-      await Promise.all(affected.map(bed.kill));
+      await bed.powerCut(...affected);
       // The address is gone long before a JVM has started far enough to bind it.
       await Promise.all(affected.map((one) => bed.boot(one).then(() => changeAddress('del', one))));
       return () => Promise.all(affected.map((one) => changeAddress('add', one)));
