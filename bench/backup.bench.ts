@@ -1,4 +1,5 @@
-// backup and restore against kcat, on 200-byte records. FAMS_OPS_BENCH_GB and FAMS_OPS_BENCH_PARTITIONS change the volume.
+// backup and restore against kcat, and the cost of flushing, on 200-byte records.
+// FAMS_OPS_BENCH_GB and FAMS_OPS_BENCH_PARTITIONS change the volume.
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, it } from 'vitest';
@@ -13,6 +14,7 @@ import { withOpenSsh, assertExitCode } from './fresh-hosts.js';
 const ROUNDS = Number(process.env['FAMS_OPS_BENCH_ROUNDS'] ?? 3);
 const RECORDS = Number(process.env['FAMS_OPS_BENCH_GB'] ?? 2) * 5e6;
 const PARTITIONS = Number(process.env['FAMS_OPS_BENCH_PARTITIONS'] ?? 6);
+const SINGLE_RECORDS = 3000;
 const HOSTS = [1, 2, 3];
 const available = bedAvailable();
 if (!available.ok) console.log(`skipped: ${available.reason}`);
@@ -31,8 +33,8 @@ describe.skipIf(!available.ok).each(GENERATIONS)('backup and restore with $name'
   };
   const produce = (topic: string): Promise<undefined> =>
     shell('"$@" -X topic.request.required.acks=-1 -l records', ...kcat, '-P', '-t', topic);
-  const recreateCopy = async (): Promise<void> => {
-    assertExitCode(await fams.run('topics', 'delete', 'copy', '--confirm', 'copy'));
+  const recreate = (topic: string) => async (): Promise<void> => {
+    assertExitCode(await fams.run('topics', 'delete', topic, '--confirm', topic));
     await fams.run('provision');
   };
 
@@ -64,7 +66,9 @@ describe.skipIf(!available.ok).each(GENERATIONS)('backup and restore with $name'
     bed = await startBed({ hosts: HOSTS.length, rootfs: 'java', jvm: 'untuned' });
     fams = new Fams(bed);
     fams.usesLauncher = true;
-    const topics = ['source', 'copy'].map((name) => `{ name: ${name}, partitions: ${PARTITIONS} }`).join(', ');
+    const topics = Object.entries({ source: '', copy: '', unflushed: `flush.messages: ${Number.MAX_SAFE_INTEGER}` })
+      .map(([name, config]) => `{ name: ${name}, partitions: ${PARTITIONS}, config: { ${config} } }`)
+      .join(', ');
     await fams.write(
       HOSTS,
       `kafka: { version: ${generation.kafka.version}, config: { log.segment.delete.delay.ms: 0 } }\nstreaming: false\ntopics: [${topics}]`,
@@ -120,11 +124,27 @@ describe.skipIf(!available.ok).each(GENERATIONS)('backup and restore with $name'
   it('writes', async () => {
     await backup();
     const writes = [
-      after(recreateCopy, 'baseline: kcat writes with acks=all', () => produce('copy')),
-      after(recreateCopy, 'restore without its read-back', () =>
+      after(recreate('copy'), 'baseline: kcat writes with acks=all', () => produce('copy')),
+      after(recreate('copy'), 'restore without its read-back', () =>
         timeCommand(fams, 'restore', ['restore', path('backup'), '--as', 'copy', '--yes'], /All records are written/),
       ),
     ];
     printFigures(`Writing ${title}`, await runInterleaved(writes, ROUNDS));
+  });
+
+  it('flushes', async () => {
+    const compare = (write: (topic: string) => Promise<undefined>): readonly Contender[] => [
+      after(recreate('unflushed'), 'baseline: without flushing', () => write('unflushed')),
+      after(recreate('copy'), 'each batch is flushed', () => write('copy')),
+    ];
+    const oneByOne = (topic: string): Promise<undefined> => {
+      const settings = ['request.required.acks=-1', 'linger.ms=0', 'batch.num.messages=1', 'max.in.flight=1'].flatMap((one) => ['-X', one]);
+      return shell(`head -n ${SINGLE_RECORDS} records | "$@"`, ...kcat, '-P', '-t', topic, '-p', '0', ...settings);
+    };
+    printFigures(`kcat writes ${title}`, await runInterleaved(compare(produce), ROUNDS));
+    printFigures(
+      `kcat writes ${SINGLE_RECORDS} records, each after the previous one is acknowledged`,
+      await runInterleaved(compare(oneByOne), ROUNDS),
+    );
   });
 });
