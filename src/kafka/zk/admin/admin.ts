@@ -15,7 +15,7 @@ import { withZooKeeper } from '../../../wire/zookeeper/with-zookeeper.js';
 import { readGroupOffsets } from './group-offsets.js';
 import { measureZkProduceLatency } from './probe.js';
 import { registeredBrokerIds } from '../../../model/queries/topics.js';
-import { commitOffsets, deleteGroup } from './group-changes.js';
+import { commitOffsets, deleteGroup, deleteOffsetsOfTopic } from './group-changes.js';
 import { chrootOf, ensembleEndpoints, readMetadataFromEndpoint } from './ensemble.js';
 import { LeaderRouter } from '../../live/leader-router.js';
 import { requireDeployedProperties } from '../../static-config.js';
@@ -59,7 +59,14 @@ export const zkAdminFactory: KafkaAdminFactory = (resolved, live, deadlineMs = R
     logDirs: () => Promise.resolve([]),
     topicDeletion: (facts) => zkTopicDeletionSetting(resolved, facts),
     setClusterConfig: (key) => Promise.reject(new Error(`Kafka 0.8.2 cannot set ${key} as a cluster-wide config`)),
-    deleteTopics: (names) => inSession((client, chroot) => collectErrors(names, (name) => markTopicForDeletion(client, chroot, name))),
+    deleteTopics: async (names) => {
+      const { groups } = await readGroupOffsets(leaders, context, 'all');
+      const current = { ...context, metadata: await leaders.metadata() };
+      return collectErrors(names, async (name) => {
+        await inSession((client, chroot) => markTopicForDeletion(client, chroot, name));
+        await deleteOffsetsOfTopic(current, inSession, groups, name);
+      });
+    },
     listOffsets,
     compareReplicas: (metadata) => compareZkReplicas(context, metadata),
     offsetsForTime: (partitions, time) => readOffsetBoundsAtTime(leaders, context, partitions, time),

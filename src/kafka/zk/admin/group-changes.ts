@@ -1,6 +1,6 @@
 // Resets and deletes consumer group offsets in both ZooKeeper and Kafka. A consumer that is migrating from ZooKeeper to Kafka commits to
 // both and resumes from the higher offset, so a change to only one store would be lost.
-import { AppError } from '../../../errors/app-error.js';
+import { AppError, errorReasonOf } from '../../../errors/app-error.js';
 import type { GroupWithOffsets, OffsetToCommit } from '../../../model/observed.js';
 import type { ZooKeeperClient } from '../../../wire/zookeeper/client.js';
 import type { BrokerRequestContext } from '../../live/broker-connection.js';
@@ -9,7 +9,7 @@ import { hasZooKeeperOffsets, deleteGroupZnodes, writeZkGroupOffsets } from './g
 
 type SessionRunner = <T>(operation: (client: ZooKeeperClient, chroot: string) => Promise<T>) => Promise<T>;
 
-/** Kafka expires an offset one day after its timestamp, and the group then starts at the log end. Postdating the commit delays that. */
+/** Kafka expires an offset by its timestamp, and the group then starts at the log end. Postdating outlasts a short retention. */
 const EXTRA_RETENTION_MS = 7 * 86_400_000;
 /** The offset that clients read as "nothing committed". */
 const NO_OFFSET = -1;
@@ -66,4 +66,25 @@ export async function deleteGroup(
   const problem = problems.find((reason) => reason !== null) ?? null;
   if (problem !== null)
     throw new AppError('COMMAND_FAILED', `Could not delete the offsets of group ${name} from Kafka: ${problem}.`, { todo: [RETRY_FIX] });
+}
+
+/**
+ * Kafka 0.8 keeps the offsets of a deleted topic, so its groups would skip the first records of a new topic with that name. A running
+ * consumer resets its own position.
+ */
+export async function deleteOffsetsOfTopic(
+  context: BrokerRequestContext,
+  inSession: SessionRunner,
+  groups: readonly GroupWithOffsets[],
+  topic: string,
+): Promise<void> {
+  for (const group of groups) {
+    const partitions = group.partitions.filter((entry) => entry.topic === topic);
+    if (partitions.length === 0 || partitions.some(({ owner }) => owner !== null)) continue;
+    await deleteGroup(context, inSession, group, topic).catch((error: unknown) => {
+      const message = `Topic ${topic} is being deleted, but group ${group.name} still has offsets for it: ${errorReasonOf(error)}`;
+      const todo = ['Before you create the topic again, delete those offsets with "fams-ops groups delete GROUP --topic TOPIC".'];
+      throw new AppError('COMMAND_FAILED', message, { todo, cause: error });
+    });
+  }
 }
