@@ -1,8 +1,9 @@
-// A pair that fams-ops 0.6.0 has left in the middle of a failover goes on, without copying its topics again.
+// A pair that an earlier release has left in the middle of a failover goes on, without copying its topics again.
 // @module-tag mvn
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
+import type { Bed } from '../support/bed/bed.js';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
 import { Fams } from '../support/bed/fams.js';
 import { installLibrdkafka, Site } from '../support/connect/mirror-pair.js';
@@ -10,10 +11,13 @@ import { buildRelease, releaseAvailable } from '../support/bed/previous-release.
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 import { waitUntil } from '../support/runner/wait-until.js';
 
-const RELEASE = 'd13b2431';
-const options = { hosts: 2, generation: KAFKA_4, deploy: 'nothing', timeout: 900_000, needs: releaseAvailable(RELEASE) } as const;
+const RELEASES = { '0.6.0': 'd13b2431', '0.10.0': '239a4f7b' };
+const options = { hosts: 2, generation: KAFKA_4, deploy: 'nothing', timeout: 900_000 } as const;
 
-describeCluster('upgrade of a pair from 0.6.0', options, ({ bed }) => {
+for (const [version, commit] of Object.entries(RELEASES))
+  describeCluster(`upgrade of a pair from ${version}`, { ...options, needs: releaseAvailable(commit) }, ({ bed }) => tests(bed, commit));
+
+function tests(bed: Bed, commit: string): void {
   const small = { connect: { heap: '300m' } };
   const east = new Site(bed, 'east', 1, small, { topics: [{ name: 'orders', partitions: 2 }] });
   const west = new Site(bed, 'west', 2, small, { mirror: { from: 'east.yaml', topics: ['orders*'] } });
@@ -32,7 +36,7 @@ describeCluster('upgrade of a pair from 0.6.0', options, ({ bed }) => {
 
   beforeAll(async () => {
     await Promise.all([installLibrdkafka(bed), east.fams.writeInventory(), west.fams.writeInventory()]);
-    const program = buildRelease(RELEASE, join(bed.dir, 'release'));
+    const program = buildRelease(commit, join(bed.dir, 'release'));
     // The test bed cannot reach a Maven repository.
     execFileSync(process.execPath, [program, 'bundle', '-i', east.fams.inventory], { stdio: 'ignore' });
     await east.downloadSoftware();
@@ -55,7 +59,7 @@ describeCluster('upgrade of a pair from 0.6.0', options, ({ bed }) => {
   });
 
   it('replaces the workers, continues from their offsets, and fails back', async () => {
-    // The only broker of each cluster restarts for the settings of 0.9.0.
+    // The only broker of each cluster restarts for its new settings.
     for (const { fams } of [west, east]) await fams.succeed('provision', '--allow', 'downtime');
     await produce(west);
     await expectEqualLogs(300);
@@ -64,4 +68,4 @@ describeCluster('upgrade of a pair from 0.6.0', options, ({ bed }) => {
     expect([await topicIds(), ids]).toEqual([ids, [expect.any(String), expect.any(String)]]);
     expect(await east.consume('shop-1', 'orders', 0)).toHaveLength(270);
   });
-});
+}

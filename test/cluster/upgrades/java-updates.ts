@@ -27,7 +27,7 @@ const tests: Scenario['tests'] = ({ bed, generation, fams, faults, stream }, upg
     expect(await upgrade.kafkaProcesses()).toEqual(before);
   });
 
-  it('provision rewrites the start scripts, also where Java was updated, and restarts only the brokers of Kafka 4', async () => {
+  it('provision rewrites the start scripts, also where Java was updated, and restarts only the brokers', async () => {
     await upgrade.provision(PENDING);
     await fams.succeed('restart', generation.voter, 'kafka', '--limit', bed.address(2));
     expect((await fams.succeed('provision')).result.changes).toBe(0);

@@ -45,11 +45,12 @@ const tests: Scenario['tests'] = ({ bed, fams }, upgrade) => {
     return waitUntil('output from the submitted application', TIMEOUT_MS, () => Promise.resolve(/^h\d$/m.test(printed) || 'none'));
   };
 
-  it('restarts neither ZooKeeper nor Kafka', async () => {
+  it('restarts the brokers, but not ZooKeeper', async () => {
     const before = await upgrade.kafkaProcesses();
     const plan = await fams.run('plan');
-    expect(plan.result.actions.map(({ kind }) => kind).filter((kind) => kind !== 'file' && kind !== 'disk-reserve')).toEqual(
-      before.map(() => 'service-supervisor'),
+    const kinds = plan.result.actions.map(({ kind }) => kind).filter((kind) => kind !== 'file' && kind !== 'disk-reserve');
+    expect(kinds.toSorted()).toEqual(
+      before.map((line) => (line.includes(' kafka ') ? 'service-restart' : 'service-supervisor')).toSorted(),
     );
     expect(plan.result.notes.join()).toContain('were written by an earlier fams-ops release');
     expect(await upgrade.provision([])).toBe(plan.result.changes);

@@ -38,7 +38,7 @@ const tests: Scenario['tests'] = ({ fams, faults, stream }, upgrade) => {
     await upgrade.deploy();
   }, 600_000);
 
-  it('provision restarts only the broker of Kafka 4, under the running calculator', async () => {
+  it('provision restarts only the broker, under the running calculator', async () => {
     await upgrade.provision(BEFORE_LAUNCH, 'downtime');
   });
 

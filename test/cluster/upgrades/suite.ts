@@ -11,7 +11,7 @@ import { listed, recount } from '../../support/clients/recount.js';
 export interface Release {
   readonly version: string;
   readonly commit: string;
-  /** The components that `provision` restarts on Kafka 4; null for a release without Kafka 4. It restarts none on Kafka 0.8. */
+  /** The components that `provision` restarts on Kafka 4; null for a release without Kafka 4. On Kafka 0.8, it restarts the brokers. */
   readonly kraftRestarts: readonly string[] | null;
   /** Covers what this release was the first to store. */
   readonly scenario: Scenario;
@@ -35,7 +35,7 @@ class Upgrade {
   constructor({ commit, kraftRestarts }: Release, cluster: TestCluster) {
     this.commit = commit;
     this.cluster = cluster;
-    this.restarts = cluster.generation === KAFKA_4 ? (kraftRestarts ?? []) : [];
+    this.restarts = cluster.generation === KAFKA_4 ? (kraftRestarts ?? []) : ['kafka'];
   }
 
   /** @returns the earlier release, with its software in the cache */
@@ -78,7 +78,7 @@ class Upgrade {
     const expected = this.restarts.flatMap((component) => before.filter((line) => line.split(' ')[1] === component));
     const planned = (await fams.run('plan')).result.actions.filter(({ kind }) => kind === 'service-restart');
     expect(planned.map(({ component }) => component)).toEqual(expected.map((line) => line.split(' ')[1]));
-    const allow = risk === undefined || expected.length === 0 ? [] : ['--allow', risk];
+    const allow = risk === undefined ? [] : ['--allow', risk];
     const { changes } = (await fams.succeedDespite(warnings, 'provision', ...allow)).result;
     const after = await this.kafkaProcesses();
     expect(before.filter((line) => !after.includes(line)).toSorted()).toEqual(expected.toSorted());

@@ -15,7 +15,7 @@ const options: ClusterOptions = {
   inventory: { hosts: [1, { address: 2, roles: ['kafka'] }], streaming: false },
 };
 
-const tests: Scenario['tests'] = ({ bed, generation, fams }, upgrade) => {
+const tests: Scenario['tests'] = ({ bed, fams }, upgrade) => {
   const services = async () => (await fams.run('status')).result.services.map(({ state, pid, supervisor }) => ({ state, pid, supervisor }));
   const plannedKinds = async (): Promise<readonly string[]> => (await fams.run('plan')).result.actions.map(({ kind }) => kind);
 
@@ -25,8 +25,7 @@ const tests: Scenario['tests'] = ({ bed, generation, fams }, upgrade) => {
     await (await upgrade.build()).succeedDespite(TWO_BROKERS, 'provision');
   });
 
-  it('provision rewrites the comments and replaces the supervisors, and restarts only the brokers of Kafka 4', async () => {
-    const kept = generation.voter === 'zookeeper' ? 3 : 1;
+  it('provision rewrites the comments and replaces the supervisors, and restarts only the brokers', async () => {
     const before = await services();
     expect(before.map(({ supervisor }) => supervisor)).toEqual(['systemd-user', 'systemd-user', 'detached']);
     expect(
@@ -34,9 +33,9 @@ const tests: Scenario['tests'] = ({ bed, generation, fams }, upgrade) => {
         .filter((kind) => kind.startsWith('service-'))
         .toSorted()
         .toReversed(),
-    ).toEqual(before.map((_, i) => (i < kept ? 'service-supervisor' : 'service-restart')));
+    ).toEqual(before.map((_, i) => (i === 0 ? 'service-supervisor' : 'service-restart')));
     await upgrade.provision(TWO_BROKERS, 'min-isr');
-    expect((await services()).slice(0, kept)).toEqual(before.slice(0, kept));
+    expect((await services())[0]).toEqual(before[0]);
     expect((await bed.user(2, ['cat', CONFIG])).stdout).toContain('# --- Durability');
     expect((await fams.run('verify', '--only', 'host.config,host.service,host.boot')).code).toBe(0);
   });
