@@ -67,6 +67,8 @@ export interface AclChange {
   readonly toDelete: readonly ManagedAcl[];
   /** Whether fams-ops manages this user's ACLs after the change. */
   readonly isManaged: boolean;
+  /** Set if the user has left the inventory, or has returned to it after its ACLs were revoked. */
+  readonly transition?: 'leaves' | 'returns';
 }
 
 export interface ClientQuota {

@@ -6,7 +6,7 @@ import type { Consequence, ConsequenceKind } from '../model/plan/consequence.js'
 import { aclsBeyond, coversAcl, describeAcls, formatAcl, subtractAcls, type UndeclaredPrincipal } from '../model/queries/acls.js';
 import { isRetired } from '../model/queries/issued-certificates.js';
 import { describeQuota } from '../model/queries/quotas.js';
-import { describeCredential } from '../model/queries/users.js';
+import { describeCredential, hasPassword, isPasswordPrincipal } from '../model/queries/users.js';
 import { formatList } from '../util/text.js';
 
 /** The text is the key, so that a stage that is planned again does not repeat the question. */
@@ -42,7 +42,10 @@ export function passwordConsequences(name: string, source: string, state: Suppli
   ];
 }
 
-export function aclConsequences({ user, owner, toCreate, toDelete }: AclChange, security: CredentialsAndAcls): readonly Consequence[] {
+export function aclConsequences(
+  { user, owner, toCreate, toDelete, transition }: AclChange,
+  security: CredentialsAndAcls,
+): readonly Consequence[] {
   const current = toDelete.length === 0 ? [] : security.acls.filter((acl) => acl.user === user);
   const kept = [...subtractAcls(current, toDelete), ...toCreate];
   const lost = aclsBeyond(toDelete, kept);
@@ -55,14 +58,19 @@ export function aclConsequences({ user, owner, toCreate, toDelete }: AclChange, 
   return [
     ...consequenceIf(isRetired(user, security), 'restores-access', returns),
     ...consequenceIf(
+      transition === 'returns' && (!isPasswordPrincipal(user) || hasPassword(user, security)),
+      'affects-clients',
+      `user ${owner ?? user} had no ACLs, and whoever has its existing ${describeCredential(user)} gets access`,
+    ),
+    ...consequenceIf(
       lost.length > 0,
       'removes-access',
-      `user ${owner ?? user} can no longer ${formatList(describeAcls(lost), 5)}${exception}`,
+      `user ${owner ?? user}${transition === 'leaves' ? ' is not in the inventory, and' : ''} can no longer ${formatList(describeAcls(lost), 5)}${exception}`,
     ),
   ];
 }
 
-export const removalConsequences = ({ principal, name, isSuperseded }: UndeclaredPrincipal): readonly Consequence[] => [
+export const removalConsequences = ({ principal, name, isSuperseded }: Omit<UndeclaredPrincipal, 'acls'>): readonly Consequence[] => [
   consequence(
     'removes-access',
     `user ${name}: ${isSuperseded ? `clients with the ${describeCredential(principal)}` : 'its clients'} lose all access`,

@@ -18,7 +18,7 @@ import {
 } from '../model/queries/users.js';
 import { isRevoked } from '../model/queries/issued-certificates.js';
 import { formatList } from '../util/text.js';
-import { undeclaredPrincipals } from '../model/queries/acls.js';
+import { isPreviousCredential, undeclaredPrincipals } from '../model/queries/acls.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { passwordConsequences, withConsequences } from './access-consequences.js';
 
@@ -127,7 +127,7 @@ export const newClientCaNotes = ({ users }: Pick<Cluster, 'users'>): readonly st
     .filter((user) => credentialOf(user).kind === 'issued-certificate')
     .map(({ name }) => `The new client CA cuts off user ${name} until it has a new file from "fams-ops client-config --user ${name}".`);
 
-/** Only --remove-user takes a credential away, so an edit must not close the listener or drop the CAs that such a certificate needs. */
+/** Only --remove-user takes a user's previous credential away, so an edit must not close the listener or drop the CAs that such a certificate needs. */
 export function cutOffCertificateRefusals(
   { cluster, trust, placed }: ResolvedCluster,
   security: CredentialsAndAcls,
@@ -136,6 +136,7 @@ export function cutOffCertificateRefusals(
   const closesListener = !hasCertificateUsers(cluster) && placed.some(({ running }) => running?.ports['mtls'] !== undefined);
   const dropsCas = cluster.clientCa === undefined && (trust?.clients?.deployedCas ?? '') !== '';
   const names = undeclaredPrincipals(cluster.users, security)
+    .filter(isPreviousCredential)
     .filter(({ name, principal }) => principal.startsWith(CERTIFICATE_PRINCIPAL_PREFIX) && !toRemove.includes(name))
     .filter(({ principal }) => closesListener || (dropsCas && !isIssuedByFamsOps(principal)))
     .map(({ name }) => name);
@@ -150,9 +151,10 @@ export function cutOffCertificateRefusals(
   });
 }
 
-/** Only --remove-user takes a credential away, so `oauth` must stay while a token has ACLs. */
+/** Only --remove-user takes a user's previous credential away, so `oauth` must stay while that is a token. */
 export function cutOffTokenRefusals(cluster: Cluster, security: CredentialsAndAcls, toRemove: readonly string[]): readonly AppError[] {
   const names = undeclaredPrincipals(cluster.users, security)
+    .filter(isPreviousCredential)
     .filter(({ name, principal }) => principal.startsWith(TOKEN_PRINCIPAL_PREFIX) && !toRemove.includes(name))
     .map(({ name }) => name);
   if (cluster.oauth !== undefined || names.length === 0) return [];

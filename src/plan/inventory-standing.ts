@@ -50,6 +50,8 @@ export type InventoryStanding =
       readonly kind: 'new';
       /** The last inventory, if only the date of a commit says that the checkout has it. A rebase changes those dates. */
       readonly containedByDate?: AppliedInventory;
+      /** The last inventory, if another checkout has applied it and this one has no history to look for it in. */
+      readonly mayLack?: AppliedInventory;
     }
   | StaleInventory;
 
@@ -69,7 +71,7 @@ export function standingOf(own: InventoryVersion, applied: readonly AppliedInven
   // Every commit is invalid if git stores the file encrypted.
   const hasHistory = git !== null && !git.isShallow && git.commits.some((commit) => commit.version(latest.tier) !== null);
   if (hasHistory) return { kind: 'stale', by: latest, byHistory: true, base: (baseOf(own, git, latest, superseded) ?? own).cluster };
-  return superseded.has(own.digest) ? { kind: 'stale', by: latest, byHistory: false, base: own.cluster } : { kind: 'new' };
+  return superseded.has(own.digest) ? { kind: 'stale', by: latest, byHistory: false, base: own.cluster } : { kind: 'new', mayLack: latest };
 }
 
 const hasLatest = (git: GitCheckout, latest: AppliedInventory, superseded: ReadonlySet<string>): boolean =>
@@ -192,6 +194,9 @@ const describeTime = (at: string): string => `on ${at.slice(0, 10)} at ${at.slic
 
 export const describeReturn = ({ by, at }: AppliedInventory): string =>
   `Your git history returns to an inventory from before the one that ${by} applied ${describeTime(at)}. By the dates of its commits, that is a deliberate revert. If you have reworded or rebased an old branch instead, this run undoes newer changes.`;
+
+export const describeUnknownAge = ({ by, at }: AppliedInventory): string =>
+  `This inventory may be an old one: ${by} applied another one ${describeTime(at)}, and without a full git history fams-ops cannot tell whether yours includes it. Check that it has the right users.`;
 
 export function describeStale({ by: { by, at }, byHistory, gitFailure }: StaleInventory): string {
   const when = describeTime(at);

@@ -31,6 +31,21 @@ export function returningAccess(stages: readonly Stage[], resolved: ResolvedClus
   return [...acls, ...(ports.size === 0 ? [] : [consequence('restores-access', listeners)])];
 }
 
+/**
+ * For an inventory of unknown age, which may lack a colleague's new user or still have a deleted one.
+ * @returns the users that get their access back; undefined if no user can leave or return in these stages
+ */
+export function returningUsers(stages: readonly Stage[]): readonly Consequence[] | undefined {
+  const changes = stages.flatMap(({ actions }) => actions.flatMap((action) => (action.kind === 'user-rights' ? action.change : [])));
+  const isLate = stages.some(({ id, late }) => id === 'users' && late !== undefined);
+  if (!isLate && changes.every(({ transition }) => transition === undefined)) return undefined;
+  return changes
+    .filter(({ transition }) => transition === 'returns')
+    .map(({ user, owner = user }) =>
+      consequence('restores-access', `user ${owner} gets back the access that another inventory has revoked`),
+    );
+}
+
 function returningAcls(
   { change }: ActionOfKind<'user-rights'>,
   user: KafkaUser | undefined,

@@ -22,10 +22,10 @@ export function departedUserNotes(names: readonly string[]): readonly string[] {
   if (names.length === 0) return [];
   const [who, they, them] =
     names.length === 1
-      ? [`user ${names.join()} is`, 'has its', 'it']
-      : [`${names.length} users (${formatList(names, 5)}) are`, 'have their', 'them'];
+      ? [`user ${names.join()} is`, 'keeps its credential', 'it']
+      : [`${names.length} users (${formatList(names, 5)}) are`, 'keep their credentials', 'them'];
   return [
-    `${who} no longer in the inventory but still ${they} credentials and ACLs: run "fams-ops provision --remove-user ${names.join(',')}" to remove ${them}`,
+    `${who} no longer in the inventory, and ${they} without ACLs: run "fams-ops provision --remove-user ${names.join(',')}" to remove ${them}`,
   ];
 }
 

@@ -1,7 +1,17 @@
-// Compares the inventory's users with the cluster's. Managed users get exactly the declared ACLs; other users' ACLs are never deleted.
+// Compares the inventory's users with the cluster's. Managed users get exactly the declared ACLs, and so none once they have left the
+// inventory. Other users' ACLs are never deleted.
 import { isApplication } from '../model/queries/applications.js';
 import { KAFKA_COMPONENT } from '../model/queries/instances.js';
-import { diffUserAcls, describeAcls, undeclaredPrincipals, type UndeclaredPrincipal } from '../model/queries/acls.js';
+import {
+  aclsBeyond,
+  diffUserAcls,
+  describeAcls,
+  isPreviousCredential,
+  requiredAclsOf,
+  subtractAcls,
+  undeclaredPrincipals,
+  type UndeclaredPrincipal,
+} from '../model/queries/acls.js';
 import { currentQuotaOf, describeQuota, hasQuotaDrift } from '../model/queries/quotas.js';
 import { existingSubmitPrincipals } from '../model/queries/submit-principals.js';
 import { formatList } from '../util/text.js';
@@ -12,7 +22,7 @@ import type { ReadResult } from '../model/observed.js';
 import type { PlacedInstance, ResolvedCluster } from '../model/resolved.js';
 import type { AclChange, CredentialsAndAcls } from '../model/acls.js';
 import { unmanagedAccessNotes } from './unmanaged-access.js';
-import { componentUsers, userPrincipalOf, describeCredential, TOKEN_PRINCIPAL_PREFIX } from '../model/queries/users.js';
+import { componentUsers, userPrincipalOf, describeCredential, SUBJECT_PREFIX, TOKEN_PRINCIPAL_PREFIX } from '../model/queries/users.js';
 import {
   aclConsequences,
   escapedDenialConsequences,
@@ -44,7 +54,9 @@ export function planUsers(
   const host = hostOf(resolved.placed);
   if (host === undefined) return { stages: [], notes: [] };
   const unmanagedNotes = unmanagedAccessNotes(resolved, security);
-  if (!security.ok && users.length + toRemove.length === 0) return { stages: [], notes: unmanagedNotes };
+  // The last user may have left the inventory while the cluster was stopped.
+  const mayHaveUsers = resolved.cluster.access !== 'open' && resolved.placed.some(({ onDisk }) => onDisk !== null);
+  if (!security.ok && !mayHaveUsers && users.length + toRemove.length === 0) return { stages: [], notes: unmanagedNotes };
   if (!security.ok) {
     // The password history needs no running cluster, so the question comes before anything is started.
     const { actions } = planPasswords(host, resolved.cluster, null, passwords);
@@ -136,16 +148,18 @@ function diffUsers(users: readonly KafkaUser[], security: CredentialsAndAcls, ho
     undeclared.filter(({ name }) => toRemove.includes(name)),
     undeclared.filter(({ name }) => !toRemove.includes(name)),
   ];
+  const departed = kept.filter(({ isSuperseded }) => !isSuperseded);
   return {
     actions: [
       ...plans.flatMap(({ actions }) => actions),
+      ...kept.flatMap((one) => revokeActions(host, one, users, security)),
       ...[...users, ...removed.map(({ principal }) => ({ name: principal }))].flatMap((user) => quotaActions(host, user, security)),
       ...removed.map((one) => removeAction(host, one)),
     ],
     notes: [
       ...plans.flatMap(({ notes }) => notes),
-      ...departedUserNotes([...new Set(kept.filter(({ isSuperseded }) => !isSuperseded).map(({ name }) => name))]),
-      ...kept.filter(({ isSuperseded }) => isSuperseded).map((one) => supersededCredentialNote(one, users, security)),
+      ...departedUserNotes([...new Set(departed.map(({ name }) => name))]),
+      ...kept.filter(isPreviousCredential).map((one) => supersededCredentialNote(one, users, security)),
       ...toRemove.filter((name) => !removed.some((one) => one.name === name)).map((name) => notRemovedNote(name, users, security)),
     ],
   };
@@ -157,9 +171,12 @@ function diffUser(host: HostName, user: KafkaUser, security: CredentialsAndAcls)
   const hasUnmanagedAcls = !isManaged && extra.length > 0;
   const { owners = {} } = security;
   const previousOwner = Object.hasOwn(owners, principal) && owners[principal] !== name ? owners[principal] : undefined;
+  const returns =
+    isManaged && !principal.startsWith(SUBJECT_PREFIX) && missing.length > 0 && !security.acls.some((acl) => acl.user === principal);
   const change: AclChange = {
     user: principal,
     ...(principal !== name && { owner: name }),
+    ...(returns && { transition: 'returns' }),
     ...(previousOwner !== undefined && { previousOwner }),
     toCreate: missing,
     toDelete: isManaged ? extra : [],
@@ -168,11 +185,34 @@ function diffUser(host: HostName, user: KafkaUser, security: CredentialsAndAcls)
   const notes = hasUnmanagedAcls
     ? [
         `user ${name} has ACLs that fams-ops did not create and will not delete: ${formatList(describeAcls(extra), 3)}. ` +
-          "Add them to the inventory or delete them with kafka-acls.sh, and fams-ops will manage this user's ACLs",
+          "Add them to the inventory or delete them with kafka-acls.sh, and fams-ops will manage this user's ACLs, and revoke them when it leaves the inventory",
       ]
     : [];
   const action = { ...aclAction(host, change), ...withConsequences(aclConsequences(change, security)) };
   return { actions: missing.length + change.toDelete.length > 0 || change.isManaged ? [action] : [], notes };
+}
+
+/** Limits a principal that the inventory does not declare to the access of its user, which is none if the user has left. */
+function revokeActions(
+  host: HostName,
+  { principal, name, acls }: UndeclaredPrincipal,
+  users: readonly KafkaUser[],
+  security: CredentialsAndAcls,
+): readonly Action[] {
+  const user = users.find((one) => one.name === name);
+  const granted = user === undefined ? [] : requiredAclsOf(user).map((acl) => ({ ...acl, user: principal }));
+  const toDelete = aclsBeyond(acls, granted);
+  if (toDelete.length === 0) return [];
+  const change: AclChange = {
+    user: principal,
+    ...(principal !== name && { owner: name }),
+    ...(user === undefined && { transition: 'leaves' }),
+    // The narrower ACLs that replace a deleted one.
+    toCreate: subtractAcls(granted, [...acls, ...aclsBeyond(granted, toDelete)]),
+    toDelete,
+    isManaged: false,
+  };
+  return [{ ...aclAction(host, change), ...withConsequences(aclConsequences(change, security)) }];
 }
 
 function aclAction(host: HostName, change: AclChange): Action {

@@ -213,11 +213,10 @@ describe('OAuth logins', { timeout: 600_000 }, () => {
   });
 
   it('ends the access of a removed user, and asks before it comes back', async () => {
-    writeInventory({ users: USERS.slice(2), oauth: undefined });
-    expect((await cluster.exitWith(5, 'provision', '--allow', 'downtime')).error?.what).toContain('billing');
     writeInventory({ users: USERS.slice(1) });
-    await cluster.exitWith(0, 'provision', '--remove-user', 'billing', '--yes');
+    await cluster.exitWith(0, 'provision');
     expect([await writeAs('billing'), await writeAs('urn:client:0b5e')]).toEqual([expect.stringMatching(/authoriz/i), 'written']);
+    await cluster.exitWith(0, 'provision', '--remove-user', 'billing', '--yes');
     writeInventory();
     const { code, stderr } = await cluster.run('provision');
     expect([code === 0, stderr]).toEqual([false, expect.stringContaining('token subject billing was removed')]);

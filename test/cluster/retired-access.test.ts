@@ -82,10 +82,13 @@ describeCluster('retired access', options, ({ bed, fams, faults }) => {
     await provision();
   });
 
-  it('reports a deleted user as drift until it is removed, and then keeps it out', async () => {
+  it('reports a deleted user as drift until it is revoked, and then keeps it out', async () => {
     await fams.succeed('backup', path('backup'));
     await declare(APP, ERP);
-    expect((await fams.exitWith(10, 'plan', '--exit-code')).result).toMatchObject({ changes: 0, pendingRemovals: ['report'] });
+    expect((await fams.exitWith(10, 'plan', '--exit-code')).result).toMatchObject({ changes: 1 });
+    await provision();
+    expect(await writes('report')).toBe(false);
+    await fams.succeed('plan', '--exit-code');
     await provision('--remove-user', 'report');
     await fams.succeed('plan', '--exit-code');
     const { access, notes } = (await fams.succeed('restore', path('backup'), '--acls', '--topics', 'orders', '--as', 'copy', '--yes'))

@@ -218,10 +218,12 @@ describe.skipIf(process.platform !== 'linux')('users with access: closed', () =>
     expect(stdout).toBe('report.properties\nshop.cjs\n');
   });
 
-  it('are deleted only with --remove-user after they are removed from the inventory', async () => {
+  it('lose their ACLs when they leave the inventory, and their password with --remove-user', async () => {
     sandbox.write('users.yaml', inventory(sandbox.dir, REPORT));
-    expect((await fams('provision')).result).toMatchObject({ changes: 0, notes: [expect.stringContaining('--remove-user shop')] });
-    expect(await userStatuses()).toEqual(['warn: user shop', 'ok: user report']);
+    expect((await fams('provision')).result).toMatchObject({ changes: 1, notes: [expect.stringContaining('--remove-user shop')] });
+    expect((await userStatuses()).toSorted()).toEqual(['ok: user report', 'ok: user shop']);
+    const denied = await use('kafkajs', 'shop.cjs', 'orders', 'x');
+    expect([denied.code === 0, denied.stdout + denied.stderr]).toEqual([false, expect.stringMatching(/authoriz/i)]);
     const removed = await fams('provision', '--remove-user', 'shop', '--yes');
     expect(removed.result, removed.said).toMatchObject({ changes: 1, notes: [] });
     expect(await userStatuses()).toEqual(['ok: user report']);

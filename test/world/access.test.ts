@@ -1,11 +1,12 @@
 // Invariants: every broker knows exactly the passwords that were set and not removed, whatever restarts and snapshots follow a removal;
-// a checkout that is behind changes no ACL without a confirmation; and a current one is never asked about its age.
+// a user that is not in the applied inventory has no ACL from fams-ops; a checkout that is behind changes no ACL without a confirmation;
+// and a current one is never asked about its age.
 import { describe, expect, it } from 'vitest';
 import { decideProvision } from '../../src/flows/provision.js';
 import { parseInventory } from '../../src/inventory/parse.js';
 import { usersAndAclsSource } from '../../src/kafka/live.js';
 import type { Cluster } from '../../src/model/cluster.js';
-import { describeAcls } from '../../src/model/queries/acls.js';
+import { describeAcls, requiredAclsOf } from '../../src/model/queries/acls.js';
 import { recordRevocation } from '../../src/model/queries/issued-certificates.js';
 import { inventoryVersionOf } from '../../src/plan/inventory-digest.js';
 import type { Checkout, InventoryCommit } from '../../src/plan/inventory-standing.js';
@@ -158,6 +159,37 @@ describe('passwords', () => {
     expect(await restart(sim, withUsers(['shop']))).toContain('has lost the password of shop');
     expect(HOSTS.flatMap((host) => access.passwordsOn(host))).toEqual(['shop', 'shop']);
   });
+});
+
+describe('users', () => {
+  const MANUAL = { user: 'legacy', operation: 'read', on: 'topic', name: 'news', pattern: 'exactly' } as const;
+
+  it.each(SEEDS)(
+    'have the ACLs of the last applied inventory, which another checkout changes only with consent (seed %i)',
+    async (seed) => {
+      const { sim, access } = await begin(seed);
+      const { random } = sim.world;
+      const users = new Set<string>(['temp', 'shop']);
+      await provision(sim, withUsers(users));
+      access.acls = [...access.acls, MANUAL];
+      for (let step = 0; step < 8; step += 1) {
+        const before = access.acls;
+        const toggled = random.chance(0.2) ? [...users] : [...new Set([random.pick(NAMES), random.pick(NAMES)])];
+        const leaving = toggled.filter((name) => users.delete(name) || !users.add(name));
+        // The further topic makes it an inventory that no run has applied, so only a git history could tell its age.
+        const next = { ...withUsers(users), topics: step + 2 };
+        if (random.chance(0.3)) await runToEnd(sim.world, sim.attempt(requested('stop'), 'alice', {}, clusterOf(next)));
+        if (leaving.length > 0 && random.chance(0.4)) {
+          const ending = await provision(sim, next, { checkout: { id: `colleague ${step}`, git: null } });
+          expect([ending, access.acls]).toEqual([expect.stringContaining('takes away access'), before]);
+          await provision(sim, next, { yes: true });
+        } else {
+          expect(await provision(sim, next)).toMatch(/^changed/);
+        }
+        expect(new Set(access.acls), `step ${step}`).toEqual(new Set([MANUAL, ...clusterOf(next).users.flatMap(requiredAclsOf)]));
+      }
+    },
+  );
 });
 
 describe('checkouts', () => {

@@ -1,6 +1,6 @@
-// Adds to a plan the users that only --remove-user takes their access from. They are drift, although no action is planned for them.
+// Adds to a plan the users whose previous credential only --remove-user removes. They are drift, although no action is planned for them.
 import { usersAndAclsSource } from '../../kafka/live.js';
-import { undeclaredPrincipals } from '../../model/queries/acls.js';
+import { isPreviousCredential, undeclaredPrincipals } from '../../model/queries/acls.js';
 import { componentUsersIn } from '../../plan/users.js';
 import type { Reconciler } from '../../run/reconcile/reconcile.js';
 import type { DeployResult } from './result.js';
@@ -17,6 +17,7 @@ export const withPendingRemovals =
     const security = await reads.read(usersAndAclsSource);
     if (!security.ok || security.value === null) return outcome;
     const undeclared = undeclaredPrincipals([...resolved.cluster.users, ...componentUsersIn('storage', resolved)], security.value);
-    const pendingRemovals = [...new Set(undeclared.map(({ name }) => name))].filter((name) => !toRemove.includes(name));
+    const names = new Set(undeclared.filter(isPreviousCredential).map(({ name }) => name));
+    const pendingRemovals = [...names].filter((name) => !toRemove.includes(name));
     return pendingRemovals.length === 0 ? outcome : { ...outcome, result: { ...outcome.result, pendingRemovals } };
   };

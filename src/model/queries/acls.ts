@@ -95,20 +95,30 @@ export interface UndeclaredPrincipal {
   readonly name: string;
   /** Whether that user is still in the inventory, with another credential. */
   readonly isSuperseded: boolean;
+  /** Empty once `provision` has revoked them. */
+  readonly acls: readonly ManagedAcl[];
 }
 
 /** The principals whose ACLs fams-ops manages, but which the inventory no longer declares. */
 export const undeclaredPrincipals = (
   users: readonly KafkaUser[],
-  { managedUsers, owners }: CredentialsAndAcls,
+  { acls, managedUsers, owners }: CredentialsAndAcls,
 ): readonly UndeclaredPrincipal[] =>
   managedUsers
     .filter((principal) => !users.some((user) => userPrincipalOf(user) === principal) && !principal.startsWith(SUBJECT_PREFIX))
     .toSorted()
     .map((principal) => {
       const name = (owners !== undefined && Object.hasOwn(owners, principal) ? owners[principal] : undefined) ?? principal;
-      return { principal, name, isSuperseded: users.some((user) => user.name === name) };
+      const isSuperseded = users.some((user) => user.name === name);
+      return { principal, name, isSuperseded, acls: acls.filter(({ user }) => user === principal) };
     });
+
+/** Whether it is the previous credential of a declared user, which works until --remove-user names that user. */
+export const isPreviousCredential = ({ isSuperseded, acls }: UndeclaredPrincipal): boolean => isSuperseded && acls.length > 0;
+
+/** The principals of the users that have left the inventory. */
+export const departedPrincipals = (users: readonly KafkaUser[], security: CredentialsAndAcls): readonly string[] =>
+  undeclaredPrincipals(users, security).flatMap((one) => (isPreviousCredential(one) ? [] : one.principal));
 
 /** One phrase per resource: `read and write topic orders-*`. Describe is omitted next to any other operation, DescribeConfigs next to Read. */
 export function describeAcls(acls: readonly ManagedAcl[]): readonly string[] {

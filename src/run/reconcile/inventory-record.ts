@@ -18,8 +18,15 @@ import type { Stage } from '../../model/plan/action.js';
 import type { FactsByHost } from '../../model/facts.js';
 import type { Consequence } from '../../model/plan/consequence.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { describeReturn, describeStale, originOf, standingOf, type InventoryStanding } from '../../plan/inventory-standing.js';
-import { returningAccess } from '../../plan/returning-access.js';
+import {
+  describeReturn,
+  describeStale,
+  describeUnknownAge,
+  originOf,
+  standingOf,
+  type InventoryStanding,
+} from '../../plan/inventory-standing.js';
+import { returningAccess, returningUsers } from '../../plan/returning-access.js';
 import { resolveClusterFromInventory } from '../assumed.js';
 
 /** A feature's record of the checkout, which every host gets beside that of the inventory. It is no action, so it makes no change of its own. */
@@ -54,7 +61,7 @@ export interface Staleness {
 }
 
 export interface CheckoutReview {
-  /** Undefined unless the checkout is stale. */
+  /** Undefined unless the checkout is stale, or may be and its plan changes who is a user. */
   readonly stale?: Staleness;
   readonly warnings: readonly string[];
 }
@@ -62,6 +69,10 @@ export interface CheckoutReview {
 export async function reviewCheckout({ appliesTier: tier, observation, stages }: InventoryPlan, run: Run): Promise<CheckoutReview> {
   const standing = tier === undefined ? undefined : await readStanding(tier, observation, run);
   if (standing?.kind === 'new' && standing.containedByDate !== undefined) return { warnings: [describeReturn(standing.containedByDate)] };
+  if (standing?.kind === 'new' && standing.mayLack !== undefined) {
+    const returning = returningUsers(stages);
+    return { ...(returning && { stale: { warning: describeUnknownAge(standing.mayLack), returning } }), warnings: [] };
+  }
   if (standing?.kind !== 'stale') return { warnings: [] };
   const returning = returningAccess(stages, observation.resolved, resolveClusterFromInventory(standing.base));
   return { stale: { warning: describeStale(standing), returning }, warnings: [] };

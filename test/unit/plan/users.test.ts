@@ -90,7 +90,7 @@ describe('planUsers', () => {
     expect(notes[0]).toMatch(/^user shop has ACLs that fams-ops did not create and will not delete: alter topic secrets/);
   });
 
-  it('notes users that left the inventory, and removes those named with --remove-user', () => {
+  it('revokes the ACLs of users that left the inventory, and removes those named with --remove-user', () => {
     const state = {
       ...EMPTY_SECURITY_STATE,
       credentials: credentials('old', 'root'),
@@ -98,7 +98,10 @@ describe('planUsers', () => {
       managedUsers: ['old', 'older'],
     };
     const ofRoot: readonly unknown[] = [expect.stringContaining('User:root'), expect.stringContaining('verify --only kafka.users')];
-    expect(plan([], state)).toEqual({ actions: [], notes: [expect.stringContaining('--remove-user old,older'), ...ofRoot] });
+    expect(plan([], state)).toMatchObject({
+      actions: [{ change: { user: 'old', toCreate: [], toDelete: [acl('old')] }, consequences: [{ kind: 'removes-access' }] }],
+      notes: [expect.stringContaining('--remove-user old,older'), ...ofRoot],
+    });
     const { actions, notes } = plan([SHOP], state, ['old', 'root', 'shop', 'gone']);
     expect(actions.map(({ id }) => id)).toEqual(['a/kafka/user-rights/shop', 'a/kafka/user-remove/old']);
     expect(notes).toEqual([
@@ -108,6 +111,37 @@ describe('planUsers', () => {
       'user gone does not exist',
       ...ofRoot,
     ]);
+  });
+
+  it.each(['cert:CN=erp', 'cert:CN=erp,OU=revision-1,O=fams-ops', 'oauth:erp'])(
+    'revokes the ACLs of %s when its user leaves',
+    (principal) => {
+      const state = { ...EMPTY_SECURITY_STATE, acls: [acl(principal)], managedUsers: [principal], owners: { [principal]: 'erp' } };
+      expect(plan([], state).actions).toMatchObject([{ change: { user: principal, toDelete: [acl(principal)] } }]);
+      expect(plan([], { ...state, acls: [] }).actions).toEqual([]);
+    },
+  );
+
+  it('revokes the old name of a renamed user, but not a subject that the new name has taken over', () => {
+    const state = { ...EMPTY_SECURITY_STATE, acls: requiredAclsOf(SHOP), managedUsers: ['shop'] };
+    expect(summaries([{ ...SHOP, name: 'store' }], state)).toEqual([
+      'user store: create ACLs to write topic orders',
+      'user shop: delete ACLs to write topic orders',
+    ]);
+    const erp = user('erp', { write: ['orders'], credential: { kind: 'token', subject: 'id' } });
+    const before = { ...EMPTY_SECURITY_STATE, acls: requiredAclsOf(erp), managedUsers: ['oauth:id'], owners: { 'oauth:id': 'old' } };
+    expect(plan([erp], before).actions).toMatchObject([{ change: { previousOwner: 'old', toDelete: [] } }]);
+  });
+
+  it("takes from a user's previous credential what the user loses", () => {
+    const moved = user('shop', { write: ['orders'], credential: { kind: 'token', subject: 'shop' } });
+    const state = {
+      ...EMPTY_SECURITY_STATE,
+      acls: [moved, { ...SHOP, write: ['ord*'] }].flatMap(requiredAclsOf),
+      managedUsers: ['shop', 'oauth:shop'],
+      owners: { 'oauth:shop': 'shop' },
+    };
+    expect(summaries([moved], state)).toEqual(['user shop: create ACLs to write topic orders; delete ACLs to write topic ord*']);
   });
 
   it('defers to a late stage while ACLs cannot be read', () => {

@@ -136,7 +136,7 @@ export interface MemberState {
   readonly suppliedPasswords?: ReadonlyMap<string, string | null>;
   /** The principals for which this cluster has issued a client certificate that is still valid. */
   readonly certificates: readonly string[];
-  /** The principals of the certificates that --remove-user has shut out at some time. */
+  /** The principals that --remove-user has shut out at some time, and those of the users that have left the inventory. */
   readonly revoked?: readonly string[];
   /** The certificates from `tls.clientCa` that the brokers trust. */
   readonly clientCas: readonly string[];

@@ -29,8 +29,8 @@ export const kafkaUsers = check({
     'A quota for the user together with a client id takes precedence over the one in the inventory, and is a warning. ' +
     'A supplied password is tested with a login if it is on this machine, and is a warning if the brokers lack or reject it. ' +
     'A password that a running broker lacks, although another broker, the metadata log or the password history has it, is critical. ' +
-    'A user that was removed from the inventory but can still authenticate is also a ' +
-    'warning, and so is the previous password or certificate of a user that has a new one. ACLs and SCRAM credentials that fams-ops did not create are reported by principal, with the command that removes them; ' +
+    'A user that was removed from the inventory is a note, or a warning while it still has ACLs. ' +
+    'The previous password or certificate of a user that has a new one is a warning. ACLs and SCRAM credentials that fams-ops did not create are reported by principal, with the command that removes them; ' +
     'fams-ops never deletes them itself. A credential with the name of a super user is critical. An ACL for User:*, a deny or ' +
     'per-host ACL for a user in the inventory, and a credential with the certificate name of a streaming job, a Connect worker or a connector are warnings. ' +
     'Anything else, such as a user that you manage manually, is a note and does not affect the exit code.',
@@ -49,7 +49,9 @@ export const kafkaUsers = check({
           : [judgeUser(user, state, passwords.get(user.name), applicationUsers.includes(user.name))]),
         ...judgeCompetingQuotas(user, state, resolved),
       ]),
-      ...departed.map((one) => asDrift(departedUserWarning(one, replacedCredentialOf(one, cluster.users, state)))),
+      ...departed.map((one) =>
+        one.acls.length === 0 ? revokedUserNote(one) : asDrift(departedUserWarning(one, replacedCredentialOf(one, cluster.users, state))),
+      ),
       ...unmanaged,
     ];
     return findings.length === 0
@@ -128,6 +130,14 @@ const judgeCompetingQuotas = (user: KafkaUser, state: CredentialsAndAcls, resolv
       : okFindingWithAdvice(target, rates.length, `${other} applies where the inventory sets no limit`, fix);
   });
 
+const revokedUserNote = ({ name, principal }: UndeclaredPrincipal): Finding =>
+  okFindingWithAdvice(
+    `user ${name}`,
+    0,
+    `is no longer in the inventory: its ACLs are revoked, but its ${describeCredential(principal)} is not removed`,
+    remedy`Remove it with ${conditional(destroys('fams-ops provision --remove-user', name))}.`,
+  );
+
 /** @param replaced the principal in the inventory, if this one is its successor */
 function departedUserWarning({ name, principal, isSuperseded }: UndeclaredPrincipal, replaced: string | null): Finding {
   const [remove, credential] = [conditional(destroys('fams-ops provision --remove-user', name)), describeCredential(principal)];
@@ -149,6 +159,6 @@ function departedUserWarning({ name, principal, isSuperseded }: UndeclaredPrinci
         `user ${name}`,
         null,
         `is no longer in the inventory but still has its ${credential} and ACLs`,
-        remedy`Delete the user with ${remove}, or add it back to the inventory.`,
+        remedy`Run ${conditional(ops.provision)} to revoke its ACLs, or add it back to the inventory.`,
       );
 }

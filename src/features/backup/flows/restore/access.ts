@@ -6,7 +6,7 @@ import { quotaEntityName } from '../../../../model/queries/quotas.js';
 import { indexByName } from '../../../../model/queries/topics.js';
 import type { Acl, ClientQuota } from '../../../../model/acls.js';
 import type { RestoreTarget } from './target.js';
-import { formatAcl } from '../../../../model/queries/acls.js';
+import { departedPrincipals, formatAcl } from '../../../../model/queries/acls.js';
 
 export interface UnmanagedAccess {
   readonly acls: readonly Acl[];
@@ -37,7 +37,10 @@ export async function findUnmanagedAccess(
   const hasManagedQuota = ({ entity }: ClientQuota): boolean =>
     Object.keys(entity).length === 1 && users.get(entity['user'] ?? '')?.quota !== undefined;
   const missing = acls.filter((acl) => !isManaged(acl) && !presentAcls.has(identify(acl)));
-  const retired = removedPrincipalsOf(security).filter((principal) => isRetired(principal, security));
+  const retired = [
+    ...removedPrincipalsOf(security).filter((principal) => isRetired(principal, security)),
+    ...departedPrincipals(cluster.users, security),
+  ];
   const restoresAccess = ({ principal, permission }: Acl): boolean =>
     permission === 'Allow' && retired.includes(principal.replace(/^User:/, ''));
   const omitted = [...new Set(missing.filter(restoresAccess).map(({ principal }) => principal))];
@@ -49,7 +52,7 @@ export async function findUnmanagedAccess(
   };
   return {
     access,
-    notes: omitted.map((principal) => `the ACLs of ${principal} are not restored, because it was removed with --remove-user`),
+    notes: omitted.map((principal) => `the ACLs of ${principal} are not restored, because that user was removed`),
   };
 }
 

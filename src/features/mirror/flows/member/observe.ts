@@ -1,5 +1,5 @@
 // Reads the state of a real cluster that the mirror's planner needs.
-import { requiredAclsOf } from '../../../../model/queries/acls.js';
+import { departedPrincipals, requiredAclsOf } from '../../../../model/queries/acls.js';
 import { KAFKA_COMPONENT, instanceEndpoint, instancesOf } from '../../../../model/queries/instances.js';
 import { componentUsers, hasPassword, suppliedPasswordsOf } from '../../../../model/queries/users.js';
 import { topicDefaults, withTopicDefaults } from '../../../../model/queries/topic-settings.js';
@@ -67,6 +67,9 @@ export async function observe(
     suppliedPasswords: suppliedPasswordHashesOf(context),
     fetchQuota: fetchQuotaOf(MIRROR_NAME, security),
     ...clientCertificatesOf(trust?.clients, security),
+    revoked: [...new Set([...removedPrincipalsOf(security), ...departedPrincipals(resolved.cluster.users, security)])].map(
+      (one) => `User:${one}`,
+    ),
     bypasses: [
       ...(isOpen ? ['it has a listener without authentication'] : []),
       ...users.filter((user) => superUsersOf(resolved).includes(user)).map((user) => `the super user ${user} has a password`),
@@ -100,13 +103,12 @@ const suppliedPasswordHashesOf = ({ resolved, options }: MemberContext): Readonl
 function clientCertificatesOf(
   clients: ClientTrust | undefined,
   security: CredentialsAndAcls,
-): Pick<MemberState, 'certificates' | 'clientCas' | 'revoked'> {
+): Pick<MemberState, 'certificates' | 'clientCas'> {
   const issuers = commonNamesIn(clients?.authority.certificates ?? '');
   const hasValidCertificate = (principal: string): boolean =>
     issuedCertificatesOf(principal, security).some(({ issuer, notAfter }) => notAfter > Date.now() && issuers.includes(issuer));
   return {
     certificates: security.managedUsers.filter(hasValidCertificate).map((principal) => `User:${principal}`),
-    revoked: removedPrincipalsOf(security).map((principal) => `User:${principal}`),
     clientCas: certificatesIn(clients?.deployedCas ?? ''),
   };
 }

@@ -66,9 +66,12 @@ describe('kafka.users', () => {
     expect(without({ ...SHOP, read: ['orders'], manage: ['orders'] })).toEqual([['warn user shop', message, APPLY_ACLS]]);
   });
 
-  it('warns of a user that has left the inventory and can still authenticate', () => {
-    const [, left] = of({ managedUsers: ['shop', 'old'], credentials: [credential('shop'), credential('old')] });
-    expect(left).toMatchObject(['warn user old', expect.any(String), expect.stringContaining('"fams-ops provision --remove-user old"')]);
+  it('warns of a user that has left the inventory until its ACLs are revoked, and then notes its credential', () => {
+    const state = { managedUsers: ['shop', 'old'], credentials: [credential('shop'), credential('old')] };
+    const [, pending] = of({ ...state, acls: [SHOP, { ...SHOP, name: 'old' }].flatMap(requiredAclsOf) });
+    expect(pending).toMatchObject(['warn user old', expect.any(String), expect.stringContaining('"fams-ops provision" to revoke')]);
+    const [, revoked] = of(state);
+    expect(revoked).toMatchObject(['ok user old', expect.any(String), expect.stringContaining('"fams-ops provision --remove-user old"')]);
   });
 
   it('explains how to generate a missing password', () => {
