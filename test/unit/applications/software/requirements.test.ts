@@ -10,6 +10,12 @@ const PYPROJECT = {
   'pyproject.toml': '[project]\ndependencies = ["a>=1", "pyspark==3.5"]\noptional-dependencies = { s3 = ["b"], dev = ["c"] }',
 };
 const FROM_GIT = { 'pyproject.toml': 'project.dependencies = ["my-a"]\ntool.uv.sources.my-a.git = "https://example.com/a"' };
+const withTool = (line: string): Files => ({ 'pyproject.toml': `project.dependencies = ["my-a"]\ntool.${line}` });
+const OWN_EXTRAS = {
+  'pyproject.toml': `[project]
+name = "My_Shop"
+optional-dependencies = { all = ["my-shop[s3,all]", "my-shop[my-db]; os_name == 'nt'"], s3 = ["b"], my_db = ["c; python_version > '3'"] }`,
+};
 
 it.each<[Files, readonly string[]]>([
   [PYPROJECT, ['a>=1']],
@@ -20,8 +26,20 @@ it.each<[Files, readonly string[]]>([
   [{ 'pyproject.toml': 'tool.setuptools.dynamic.dependencies.file = ["r.txt"]', 'r.txt': 'd' }, ['d']],
   [{ 'r.txt': 'PySpark[sql,ml]==3.5\npandas==3.0\npy4j' }, ['pyarrow>=18', 'numpy', 'pandas==3.0']],
   [{ ...FROM_GIT, 'wheels/my_a-1-py3-none-any.whl': '' }, ['./wheels/my_a-1-py3-none-any.whl']],
+  [{ ...withTool('poetry.dependencies.my_a.path = "../a"'), 'wheels/my_a-1-py3-none-any.whl': '' }, ['./wheels/my_a-1-py3-none-any.whl']],
+  [withTool('uv.index-url = "https://pypi.org/simple"'), ['my-a']],
+  [{ 'pyproject.toml': 'tool.poetry.dependencies.a.url = "https://example.com/a-1.whl"' }, ['a @ https://example.com/a-1.whl']],
+  [{ 'pyproject.toml': 'project.dependencies = []\ntool.poetry.dependencies.a = "1"' }, ['a==1']],
+  [{ 'r.txt': '-e .[all]', ...OWN_EXTRAS }, ['b', "c ; (python_version > '3') and (os_name == 'nt')"]],
 ])('reads %j', (files, expected) => {
   expect(packagesOf(files)).toEqual(expected);
+});
+
+it("keeps uv's constraints, and has the same fingerprint in every checkout", () => {
+  const files = { ...withTool('uv.constraint-dependencies = ["b<2"]'), 'wheels/c-1-py3-none-any.whl': '' };
+  const [one, other] = [files, files].map((same) => readRequirements(new Project(same).path('pyproject.toml'), false));
+  expect(one?.constraints).toEqual(['b<2', expect.stringMatching(/^c @ file:.*\/wheels\/c-1-py3-none-any.whl$/)]);
+  expect(one?.fingerprint).toBe(other?.fingerprint);
 });
 
 it('provides no PySpark to a plain program', () => {
@@ -48,7 +66,28 @@ it.each<[Files, string]>([
   [{ 'pyproject.toml': 'project.dependencies = "a"' }, 'project.dependencies has the wrong type'],
   [{ 'pyproject.toml': '[tool.black]' }, 'neither project.dependencies'],
   [{ 'pyproject.toml': 'project.dependencies = ["a"]\n[[tool.uv.index]]\nurl = "https://example.com"' }, 'names a package index'],
+  ...['uv.index-url', 'uv.pip.index-url'].map((key): [Files, string] => [
+    withTool(`${key} = "https://example.com"`),
+    'names a package index',
+  ]),
+  ...['uv.extra-index-url', 'uv.find-links'].map((key): [Files, string] => [
+    withTool(`${key} = ["https://example.com"]`),
+    'names a package index',
+  ]),
+  ...['pdm.source', 'rye.sources'].map((key): [Files, string] => [
+    withTool(`${key} = [{ url = "https://example.com" }]`),
+    'names a package index',
+  ]),
+  [{ ...PYPROJECT, 'uv.toml': 'index-url = "https://example.com"' }, 'names a package index'],
   [FROM_GIT, 'my-a is source code'],
+  [withTool('poetry.dependencies.my-a.git = "https://example.com/a"'), 'my-a is source code'],
+  [withTool('poetry.dependencies.My_A = [{ path = "../a" }]'), 'my-a is source code'],
+  [withTool('uv.override-dependencies = ["my-a @ git+https://example.com/a"]'), 'my-a is source code'],
+  [
+    { 'etl/pyproject.toml': 'project.dependencies = ["my-a"]', ...withTool('uv = { workspace = {}, sources.my-a.workspace = true }') },
+    'my-a is source code',
+  ],
+  [{ ...PYPROJECT, 'wheels/a-1-py3-none-any.whl': '', 'wheels/a-2-py3-none-any.whl': '' }, 'several versions of a'],
   [{ 'r.txt': '-e .', 'setup.py': 'setup(install_requires=["a"])' }, 'install_requires of setup.py'],
   [{ Pipfile: '' }, 'neither a requirements file'],
 ])('refuses %j', (files, reason) => {

@@ -70,6 +70,21 @@ it('keeps the locked versions that still fit when an included file changes, with
   expect([await lockedIn(project), project.notes.at(-2)]).toEqual(['a-1 b-2 c-1', expect.stringContaining('has changed')]);
 });
 
+it("never replaces a project's own package with one from elsewhere, even if only another package needs it", SLOW, async () => {
+  const elsewhere = new Project();
+  for (const id of ['own-9', 'inner-1', 'inner-9']) addWheel(elsewhere, id, { files: { 'public.py': '' } });
+  vi.stubEnv('PIP_FIND_LINKS', elsewhere.path('wheels'));
+  const pyproject = 'project.dependencies = ["own"]\ntool.uv.sources.inner.workspace = true';
+  const project = new Project({ 'requirements.txt': '-e .', 'pyproject.toml': pyproject });
+  addWheel(project, 'own-1', { requires: ['inner'] });
+  await expect(obtain(project, asking(ARM_HOST))).rejects.toThrow('inner<0');
+  addWheel(project, 'inner-1');
+  const modulesOf = (bundle: Bundle) => filesIn(bundle).filter((path) => path.endsWith('.py'));
+  expect(modulesOf(await obtain(project, asking(ARM_HOST)))).toEqual(['inner.py', 'own.py']);
+  rmSync(project.cacheDir, { recursive: true });
+  expect(modulesOf(await obtain(project))).toEqual(['inner.py', 'own.py']);
+});
+
 it('works on another machine from the lock file or from a copied cache, and refuses a changed wheel', SLOW, async () => {
   const project = projectWith('--extra-index-url https://me:s3cret@127.0.0.1:1/simple\na\n./wheels/b-1-py3-none-any.whl');
   for (const id of ['a-1', 'b-1']) addWheel(project, id);

@@ -12,6 +12,9 @@ export const poetryDependencySchema = z.union([text, detailsSchema, z.array(deta
 type Details = z.output<typeof detailsSchema>;
 type Comparison = readonly [operator: string, version: string];
 
+export const hasOwnSource = (dependency: z.output<typeof poetryDependencySchema>): boolean =>
+  typeof dependency !== 'string' && [dependency].flat().some(({ git, path, url }) => (git ?? path ?? url) !== undefined);
+
 /** @param chosen the optional dependencies to include */
 export const poetryRequirementsOf = (
   dependencies: Readonly<Record<string, z.output<typeof poetryDependencySchema>>>,

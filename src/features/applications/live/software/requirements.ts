@@ -5,7 +5,7 @@ import { sha256 } from '../../../../util/sha256.js';
 import type { LocalPath } from '../../model/settings.js';
 import { reading, rejectedError } from './code-tree.js';
 import { canonicalNameOf, extrasIn, packageNameIn } from './package-names.js';
-import { EXPORT_REMEDY, pyprojectLinesOf } from './pyproject.js';
+import { EXPORT_REMEDY, pyprojectLinesOf, type PyprojectLines } from './pyproject.js';
 
 export interface Requirements {
   /** Where and how pip looks for packages. They may contain credentials. */
@@ -63,7 +63,10 @@ export function readRequirements(file: string, hasPyspark: boolean): Requirement
     .map(({ location }) => resolve(dirname(file), location))
     .map((path) => sha256(reading(path, () => readFileSync(path), `Correct its path in ${file}.`)));
   const options = lines.filter(({ text }) => text.startsWith('-')).map(optionOf);
-  const required = named.map(({ text, isConstraint }) => `${isConstraint ? '-c ' : ''}${text.replaceAll(/(?<=\/\/)\S*@|\?\S*/g, '')}`);
+  // The directory of a wheel differs between checkouts.
+  const required = named
+    .map(({ text, isConstraint }) => (isConstraint ? `-c ${text.replace(/file:\S*\//, '')}` : text))
+    .map((text) => text.replaceAll(/(?<=\/\/)\S*@|\?\S*/g, ''));
   return {
     options,
     packages: packages.map(({ text }) => text),
@@ -101,8 +104,8 @@ function ownDependenciesOf({ text, file }: Line): readonly Line[] {
     ['pyproject.toml', 'setup.cfg', 'setup.py'].map((name) => resolve(dirname(file), dir, name)).filter((path) => existsSync(path)),
   );
   for (const path of inDirs.find(({ length }) => length > 0) ?? []) {
-    const texts = path.endsWith('.toml') ? pyprojectLinesOf(path, extrasIn(text)) : undefined;
-    if (texts !== undefined) return withIncludes(texts, path, false, []).filter((line) => !OWN_PROJECT.test(line.text));
+    const declared = path.endsWith('.toml') ? pyprojectLinesOf(path, extrasIn(text)) : undefined;
+    if (declared !== undefined) return withConstraints(declared, path, false, []).filter((line) => !OWN_PROJECT.test(line.text));
     const setup = reading(path, () => readFileSync(path, 'utf8'));
     if (/install_requires\s*=(?!\s*\[\s*\])/.test(setup) && !setup.includes(basename(file)))
       throw rejectedError(
@@ -121,7 +124,7 @@ function linesOf(file: string, isConstraint: boolean, parents: readonly string[]
     const declared = pyprojectLinesOf(file, []);
     if (declared === undefined)
       throw rejectedError('It has neither project.dependencies nor tool.poetry.dependencies.', file, EXPORT_REMEDY);
-    return withIncludes(declared, file, isConstraint, parents);
+    return withConstraints(declared, file, isConstraint, parents);
   }
   if (/^(Pipfile(\.lock)?|(poetry|uv|pdm)\.lock|setup\.(py|cfg)|environment\.ya?ml)$/.test(basename(file)))
     throw rejectedError('It is neither a requirements file nor a pyproject.toml.', file, EXPORT_REMEDY);
@@ -137,6 +140,11 @@ function linesOf(file: string, isConstraint: boolean, parents: readonly string[]
     .filter((text) => text !== '');
   return withIncludes(texts, file, isConstraint, parents);
 }
+
+const withConstraints = (declared: PyprojectLines, file: string, isConstraint: boolean, parents: readonly string[]): readonly Line[] => [
+  ...withIncludes(declared.requirements, file, isConstraint, parents),
+  ...withIncludes(declared.constraints, file, true, parents),
+];
 
 function withIncludes(texts: readonly string[], file: string, isConstraint: boolean, parents: readonly string[]): readonly Line[] {
   return texts.flatMap((text) => {
