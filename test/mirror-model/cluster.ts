@@ -17,6 +17,12 @@ type Config = Topic['config'];
 
 export const APPLICATION = 'User:shop';
 
+/** Stream processors that read `orders`. `mirror.topics` does not select their changelogs. */
+export const PROCESSORS = [
+  { group: 'sums', changelog: 'sums-by-user-changelog' },
+  { group: 'quix', changelog: 'changelog__quix--orders--default' },
+] as const;
+
 export const grant = (principal: string, operation: string, resourceName = 'orders'): Acl => ({
   principal,
   host: '*',
@@ -124,7 +130,7 @@ export class SimulatedCluster {
 
   partitions(): readonly PartitionId[] {
     return [...this.topics]
-      .filter(([topic]) => topic.startsWith('orders'))
+      .filter(([topic]) => topic.startsWith('orders') || PROCESSORS.some(({ changelog }) => changelog === topic))
       .flatMap(([topic, { logs }]) => logs.map((_, partition) => ({ topic, partition })));
   }
 
@@ -271,6 +277,7 @@ export class SimulatedCluster {
           { name, id, partitions: logs.length, config, effective: this.effectiveConfigOf(name) },
         ]),
       ),
+      topicNames: [...this.topics.keys()],
       hasMirrorTopics: MIRROR_TOPICS.every((name) => this.topics.has(name)),
       topicDefaults: this.defaults,
       acls: [...this.acls],

@@ -1,7 +1,8 @@
 // What happens around the commands: time, clients, other operators and outages.
 import type { ConsumerGroupType } from '../../src/model/groups.js';
 import { partitionName } from '../../src/model/plan/replicas.js';
-import type { SimulatedCluster } from './cluster.js';
+import { aclsWithout } from '../../src/features/mirror/model/acls.js';
+import { APPLICATION, grant, type PROCESSORS, type SimulatedCluster } from './cluster.js';
 import { liveKeysOf, Log, marker, type Entry } from './log.js';
 import type { World } from './world.js';
 
@@ -31,6 +32,8 @@ export type WorldEvent =
   | { readonly kind: 'declare'; readonly topic: TopicName; readonly keepsLess: boolean }
   /** Kafka Streams creates its repartition topic, or processes and purges the records that were copied. */
   | { readonly kind: 'streams' }
+  /** It creates its changelog if that is missing, and commits offsets in `orders`. */
+  | { readonly kind: 'process'; readonly processor: (typeof PROCESSORS)[number] }
   /** A negative count resets the group to an earlier offset. */
   | { readonly kind: 'consume'; readonly group: (typeof GROUPS)[number]; readonly count: number }
   | { readonly kind: 'delete-group'; readonly group: (typeof GROUPS)[number] };
@@ -93,6 +96,15 @@ function runStreams(live: SimulatedCluster, standby: SimulatedCluster): void {
   live.commit(STREAMS.group, STREAMS, log.start);
 }
 
+function runProcessor({ group, changelog }: (typeof PROCESSORS)[number], world: World, live: SimulatedCluster): void {
+  const access = ['Read', 'Write'].map((operation) => grant(APPLICATION, operation, changelog));
+  for (const cluster of [world.east, world.west]) cluster.acls.push(...aclsWithout(access, cluster.acls));
+  if (!live.topics.has(changelog)) live.createTopic(changelog, 1, KEYED_CONFIG);
+  for (const one of live.partitions().filter(({ topic }) => topic === 'orders')) live.commit(group, one, live.log(one).stable);
+  const state = { topic: changelog, partition: 0 };
+  if (world.isWritable(live, changelog)) live.log(state).push(world.newRecord(live, state));
+}
+
 function startOutage(of: (typeof OUTAGES)[number], live: SimulatedCluster, standby: SimulatedCluster): void {
   if (of === 'primary' || of === 'standby') (of === 'primary' ? live : standby).isUp = false;
   else if (of === 'workers') standby.hasWorkers = false;
@@ -126,6 +138,7 @@ export function applyEvent(event: WorldEvent, world: World, live: SimulatedClust
     const [key = 0] = liveKeysOf(live.topics.get('orders-keys')?.logs[0]?.readable() ?? []).keys();
     write('orders-keys', { key, isTombstone: true });
   } else if (event.kind === 'consume') consume(live, event.group, event.count);
+  else if (event.kind === 'process') runProcessor(event.processor, world, live);
   else if (event.kind === 'streams') runStreams(live, standby);
   else if (event.kind === 'delete-group') live.groups.delete(event.group);
   else endTransactions(world);

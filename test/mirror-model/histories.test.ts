@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { IS_FULL_RUN } from '../support/runner/full-run.js';
+import { PROCESSORS } from './cluster.js';
 import { GROUPS, OUTAGES, TOPICS } from './events.js';
 import { History, type Step } from './history.js';
 
@@ -30,6 +31,7 @@ const weighted: readonly (readonly [weight: number, step: fc.Arbitrary<Step>])[]
   [1, fc.record({ kind: kind('source-lost'), lost: kind('primary', 'ssh', 'network', 'frozen') })],
   [3, fc.record({ kind: kind('start'), killedAfter })],
   [2, fc.record({ kind: kind('streams') })],
+  [2, fc.record({ kind: kind('process'), processor: fc.constantFrom(...PROCESSORS) })],
   [1, fc.record({ kind: kind('move-key'), removesOnStandby: fc.boolean(), addsOnStandby: fc.boolean() })],
 ];
 const step = fc.oneof(...weighted.map(([weight, arbitrary]) => ({ weight, arbitrary })));
@@ -104,6 +106,11 @@ describe.each([
       'Kafka Streams purges its repartition topic',
       [{ kind: 'streams' }, PROVISION, time(40, 'both'), { kind: 'streams' }, VERIFY, FAILOVER, VERIFY, FAILOVER],
       'failover',
+    ],
+    [
+      'stream processors create their changelogs after the mirror was set up',
+      [...PROCESSORS.map((processor): Step => ({ kind: 'process', processor })), FAILOVER, VERIFY, PROVISION, FAILOVER, VERIFY, FAILOVER],
+      'state moved',
     ],
     ['only SSH to the primary is down', [{ ...SOURCE_LOST, lost: 'ssh' }], 'takeover refused'],
     [

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { FailoverReport } from '../../src/features/mirror/flows/failover/decision.js';
 import { AppError } from '../../src/errors/app-error.js';
 import { partitionName } from '../../src/model/plan/replicas.js';
-import type { SimulatedCluster } from './cluster.js';
+import { PROCESSORS, type SimulatedCluster } from './cluster.js';
 import { applyEvent, GROUP_TYPES, setUpTopics, type WorldEvent } from './events.js';
 import type { Report } from './flows.js';
 import { liveKeysOf } from './log.js';
@@ -213,6 +213,14 @@ export class History extends Oracle {
     configs: ReadonlyMap<string, Readonly<Record<string, string>>>,
   ): void {
     const { live } = this;
+    for (const { group, changelog } of PROCESSORS) {
+      if (!report.groups.some(({ name }) => name === group) || !old.topics.has(changelog)) continue;
+      assert.ok(
+        report.topics.some(({ name }) => name === changelog),
+        `the offsets of ${group} have moved without ${changelog}`,
+      );
+      this.count('state moved');
+    }
     for (const one of old.partitions().filter(({ topic }) => report.topics.some(({ name }) => name === topic))) {
       assert.ok(!this.differs(one, old, Infinity, SLACK_MS), `after a failover, ${partitionName(one)} differs`);
       assert.deepEqual(live.effectiveConfigOf(one.topic), configs.get(one.topic), `the configs of ${one.topic}`);
@@ -260,6 +268,7 @@ export class History extends Oracle {
     const { world, live, standby } = this;
     this.heal();
     applyEvent({ kind: 'end-transactions' }, world, live);
+    for (const processor of PROCESSORS) if (live.topics.has(processor.changelog)) applyEvent({ kind: 'process', processor }, world, live);
     for (const cluster of [live, standby])
       cluster.declared = cluster.declared.map((topic) => ({ ...topic, config: {} })).filter(({ name }) => name !== 'orders');
     [live.mirror, standby.mirror] = [undefined, { from: `${live.name}.yaml`, topics: MIRROR_TOPICS }];
@@ -274,7 +283,7 @@ export class History extends Oracle {
       if (problems.length === 0 && advice === '') break;
       const text = [advice, ...problems.map(({ fix }) => fix)].join('\n');
       this.judgeAdvice(text);
-      for (const [, topic = ''] of text.matchAll(/(?:topics delete|backup DIR --topics|Cannot mirror topic) (orders[\w-]*)/g))
+      for (const [, topic = ''] of text.matchAll(/(?:topics delete|backup DIR --topics|Cannot mirror topic) ([\w-]+)/g))
         standby.deleteTopic(topic);
       for (const [, group = ''] of text.matchAll(/groups delete (\w+)/g)) standby.groups.delete(group);
       if (text.includes('catch up on the primary'))

@@ -186,8 +186,10 @@ export class World {
     const { stored } = cluster;
     const peer = this.peerOf(cluster);
     const seesTakeover = peer.isUp && peer.hasSsh && peer.stored?.role === 'primary' && peer.stored.epoch > (stored?.epoch ?? 0);
-    const recorded = stored?.role === 'standby' ? stored.topics.map(({ name }) => name) : [];
-    const topics = stored?.role === 'primary' && seesTakeover ? cluster.partitions().map(({ topic }) => topic) : recorded;
+    const known = stored?.topics.map(({ name }) => name) ?? [];
+    const recorded = stored?.role === 'standby' ? known : [];
+    const selected = [...cluster.topics.keys()].filter((topic) => topic.startsWith('orders'));
+    const topics = stored?.role === 'primary' && seesTakeover ? [...known, ...selected] : recorded;
     cluster.hasSsh = true;
     const result = await this.command(cluster, killedAfter === null ? null : { kind: 'kill', after: killedAfter }, [], flows.start);
     const writable = topics.filter((topic) => cluster.isUp && this.isWritable(cluster, topic));

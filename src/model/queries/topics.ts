@@ -59,8 +59,9 @@ export const cleanupPolicies = (policy: string): readonly string[] => policy.spl
 
 export const isCompacted = (config: Topic['config']): boolean => cleanupPolicies(config['cleanup.policy'] ?? '').includes('compact');
 
-/** Kafka Streams purges such a topic as soon as it has processed the records. */
-export const isRepartitionTopic = (name: string): boolean => name.endsWith('-repartition');
+/** Kafka Streams purges such a topic as soon as it has processed the records. A foreign-key join has two, numbered unless it is named. */
+export const isRepartitionTopic = (name: string): boolean =>
+  /-(?:repartition|subscription-(?:registration|response)(?:-\d+)?-topic)$/i.test(name);
 
 /** Metadata as a client sees it, without the controller's state. */
 export const metadataOf = (brokers: ClusterMetadata['brokers'], topics: readonly TopicState[]): ClusterMetadata => ({

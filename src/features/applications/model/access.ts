@@ -1,4 +1,5 @@
 // Why an application cannot use Kafka. Its client would retry for minutes or for ever, so the logs are consulted.
+import { isRepartitionTopic } from '../../../model/queries/topics.js';
 import type { Cluster, Host } from '../../../model/cluster.js';
 import { coversAcl, requiredAclsOf } from '../../../model/queries/acls.js';
 import { changes, conditional, ops, remedy } from '../../../model/checks/remedy.js';
@@ -141,7 +142,7 @@ const withGeneratedPartAsWildcard = (denial: Denial): Denial =>
 function keyOf({ on, operation, name }: Denial): string {
   if (on !== 'topic') return on === 'group' ? 'groups' : on;
   // Kafka Streams creates these itself.
-  if (operation === 'create' || /-(changelog|repartition)$/.test(name)) return 'manage';
+  if (operation === 'create' || name.endsWith('-changelog') || isRepartitionTopic(name)) return 'manage';
   return operation === 'describe' ? 'read or write' : operation;
 }
 

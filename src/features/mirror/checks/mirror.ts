@@ -101,10 +101,18 @@ function judgeOrphan({ name, wasCopied, records }: OrphanedTopic, file: string):
   );
 }
 
-function judgeTopics({ held, orphans, faults }: MirrorFlow, status: MirrorStatus): readonly Finding[] {
+function judgeTopics({ held, newStateTopics, orphans, faults }: MirrorFlow, status: MirrorStatus): readonly Finding[] {
   const [{ pending }, file] = [status, standbyFileOf(status)];
   return [
     ...held.map(({ name, reason, fix }) => crit(`topic ${name}`, null, `is not mirrored: ${reason}`, fix)),
+    ...newStateTopics.map(({ name, group }) =>
+      crit(
+        `topic ${name}`,
+        null,
+        `is not mirrored yet, so group ${escapeInvisibleChars(group)} would lose its state in a takeover`,
+        PROVISION,
+      ),
+    ),
     ...faults.topics.map(judgeFault),
     ...orphans.map((orphan) => judgeOrphan(orphan, file)),
     ...(pending.length === 0 ? [] : [warn(CLUSTER, pending.length, `the mirror needs changes: ${pending.join('; ')}`, PROVISION)]),
@@ -117,7 +125,8 @@ const mirrorTopics = check({
   title: 'Every selected topic is mirrored',
   explain:
     'A topic that the mirror cannot continue is critical: it was created again or truncated on the primary, the standby has records of ' +
-    'its own, or the settings differ. After --source-lost, the offsets of the records that only the old primary has are listed. A new ' +
+    'its own, or the settings differ. After --source-lost, the offsets of the records that only the old primary has are listed. A ' +
+    'changelog or repartition topic that is not mirrored yet, although the input of its group is, is critical too. Any other new ' +
     'topic or partition, a topic that only the standby has, and anything else that "fams-ops provision" would change in the mirror, is a warning.',
   judge: ({ status }) => judgeFlow(status, judgeTopics, 'the mirror has every selected topic and partition'),
 });

@@ -1,6 +1,6 @@
 // Reads what the mirror checks judge: the roles, and what a failover would lose or repeat now.
 import { mapInParallel, sumOf } from '../../../util/collections.js';
-import type { MirrorRecord } from '../model/state.js';
+import type { MirrorRecord, StateTopic } from '../model/state.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import type { Remedy } from '../../../model/check.js';
 import {
@@ -72,6 +72,8 @@ export interface MirrorFlow {
   /** The partitions that the mirror copies only after `provision`. */
   readonly unlinked: ReadonlySet<string>;
   readonly held: readonly HeldTopic[];
+  /** The state topics that the mirror copies only after `provision`. */
+  readonly newStateTopics: readonly StateTopic[];
   readonly orphans: readonly OrphanedTopic[];
   readonly shortfalls: ReturnType<typeof shortfallsOf>;
   /** False if the standby's workers are those of 0.6.0. */
@@ -161,6 +163,7 @@ async function readFlow(pair: Planned, reader: PartialReader, request: StatusReq
   const [names, groupNames] = [topics.mirrored.map(({ name }) => name), groups.source.map(({ name }) => name)];
   const common = {
     held: topics.held,
+    newStateTopics: pair.newStateTopics,
     fetchQuota: primary.fetchQuota,
     orphans: await reader.withoutUnreadable(() => readOrphans(pair, reader)),
     shortfalls: shortfallsOf(topics.mirrored, standby),

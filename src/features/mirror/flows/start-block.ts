@@ -11,7 +11,8 @@ import { activeRecordOf, type StoppedMember, type Wait } from '../model/member.j
 import { isSelectedTopic } from '../model/names.js';
 import { isSuperseded, wantedRecord } from '../model/roles.js';
 import type { StartBlock } from '../model/state.js';
-import { isUnlinkedStandby, patternsOf, withTopics } from '../plan/plan.js';
+import { patternsOf } from '../model/selection.js';
+import { isUnlinkedStandby, withTopics } from '../plan/plan.js';
 import { namesIn } from '../plan/steps.js';
 import type { ReadPair } from './pair-reader.js';
 

@@ -1,7 +1,7 @@
 // The standby's lag as two numbers, for `status` and the dashboard. It compares no logs: that is left to the mirror checks.
 import { partitionName } from '../../../model/plan/replicas.js';
 import { measureLag } from '../model/lag.js';
-import { topicFilterOf } from '../plan/plan.js';
+import { topicFilterOf } from '../model/selection.js';
 import { copiedOffsets } from '../model/positions.js';
 import { activeRecordOf, partitionsOf, type PairMember } from '../model/member.js';
 import { sumOf } from '../../../util/collections.js';

@@ -7,7 +7,7 @@ import type { MirrorStep, TopicStart } from '../model/state.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import { aclsWithout, copyingAcls, copyingAclsIn, denialsOf, planWriteBlock } from '../model/acls.js';
 import { resetHeadroom, topicsWithHeadroom, withoutHeadroom } from '../model/configs.js';
-import { mirrorInternalTopics, topicsIn, withCopyIds } from '../model/connectors.js';
+import { headerMarkOf, mirrorInternalTopics, topicsIn, withCopyIds } from '../model/connectors.js';
 import { CHECKPOINTS_CONNECTOR, CHECKPOINTS_TOPIC, MIRROR_CONNECTORS, MIRROR_TOPICS, RECORDS_CONNECTOR } from '../model/names.js';
 import { connectorOffsetFor, readPositions, withLastRecords, type MirrorStart } from '../model/positions.js';
 import {
@@ -217,7 +217,10 @@ async function linkTopics(
       .flatMap((link) => partitionsOf([link]).map((one) => ({ ...one, offset: link.from[one.partition] ?? 0 })));
   await setMirrorOffsets(member, [...offsetsOf(true), ...(await withLastRecords(peer, offsetsOf(false)))], wait);
   const linked = new Map(
-    links.map(({ name, id, peerId, logStarts }) => [name, { id, peerId, ...(logStarts !== undefined && { logStarts }) }]),
+    links.map(({ name, id, peerId, logStarts }) => [
+      name,
+      { id, peerId, ...(logStarts !== undefined && { logStarts }), ...headerMarkOf(name) },
+    ]),
   );
   await amendRecord(member, {
     topics: (member.record()?.topics ?? []).map(({ name, link }) => ({ name, link: linked.get(name) ?? link })),

@@ -15,6 +15,8 @@ import {
 } from './names.js';
 import type { Listener, MirrorTopic, MemberState } from './member.js';
 import type { ConnectorConfig } from '../../connect/model/settings.js';
+import type { MirrorLink } from './state.js';
+import { isQuixChangelog, QUIX_CHANGELOG_PREFIX, QUIX_OFFSET_HEADERS } from '../../../model/queries/quix-streams.js';
 import { HOUR_MS } from '../../../util/units.js';
 
 const MIB = 1 << 20;
@@ -64,7 +66,7 @@ export function mirrorConfigs(primary: MemberState, standby: MemberState, topics
     'sync.group.offsets.interval.seconds': '5',
   };
   return [
-    { ...recordsConfig(topics, standby), ...consumerConfig(primary, standby), ...common },
+    { ...recordsConfig(topics, standby), ...consumerConfig(primary, standby), ...headerConfig(topics), ...common },
     { ...checkpoints, ...common },
   ];
 }
@@ -119,6 +121,23 @@ function consumerConfig({ brokers }: MemberState, { workers }: MemberState): Con
     'source.consumer.connections.max.idle.ms': '30000',
   };
 }
+
+function headerConfig(topics: readonly MirrorTopic[]): ConnectorConfig {
+  if (!topics.some(({ name }) => isQuixChangelog(name))) return {};
+  return {
+    transforms: 'quix',
+    'transforms.quix.type': `${PACKAGE}.transforms.DropHeaders`,
+    'transforms.quix.headers': QUIX_OFFSET_HEADERS.join(','),
+    'transforms.quix.predicate': 'quix',
+    predicates: 'quix',
+    'predicates.quix.type': `${PACKAGE}.transforms.predicates.TopicNameMatches`,
+    'predicates.quix.pattern': `${QUIX_CHANGELOG_PREFIX}.*`,
+  };
+}
+
+/** What a new link records of `headerConfig`. */
+export const headerMarkOf = (topic: string): Pick<MirrorLink, 'dropsOffsetHeaders'> =>
+  isQuixChangelog(topic) ? { dropsOffsetHeaders: true } : {};
 
 function recordsConfig(topics: readonly MirrorTopic[], { workers, hasMirrorConnector, topics: copies }: MemberState): ConnectorConfig {
   const limits = topics.map(maxMessageBytesOf);

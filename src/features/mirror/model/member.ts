@@ -122,6 +122,8 @@ export interface RecordDigest {
 
 export interface MemberState {
   readonly topics: ReadonlyMap<string, MirrorTopic>;
+  /** Of all topics, also those that were not selected. */
+  readonly topicNames: readonly string[];
   readonly hasMirrorTopics: boolean;
   /** The brokers' defaults for topic configs. */
   readonly topicDefaults: Topic['config'];

@@ -10,6 +10,7 @@ const FORMAT = 1;
 
 const count = z.int().min(0);
 const link = { id: z.string(), peerId: z.string() };
+const mirrorLink = z.object({ ...link, logStarts: z.string().exactOptional(), dropsOffsetHeaders: z.literal(true).exactOptional() });
 const partition = z.object({ copied: count, end: count, digest: z.number().nullable() });
 
 const recordSchema: z.ZodType<MirrorRecord> = z.object({
@@ -17,12 +18,13 @@ const recordSchema: z.ZodType<MirrorRecord> = z.object({
   epoch: count,
   phase: z.enum(['handover', 'takeover', 'opening']).nullable(),
   peer: z.object({ name: z.string(), clusterId: z.string(), inventory: z.string() }),
-  topics: z.array(z.object({ name: z.string(), link: z.object({ ...link, logStarts: z.string().exactOptional() }).nullable() })),
+  topics: z.array(z.object({ name: z.string(), link: mirrorLink.nullable() })),
   denied: z.array(z.object({ topic: z.string(), principals: z.array(z.string()) })),
   takeover: z.array(z.object({ name: z.string(), ...link, lastTime: z.number().nullable(), partitions: z.array(partition) })),
   copiedConfigs: z
     .array(z.object({ topic: z.string(), config: z.record(z.string(), z.string()), hasHeadroom: z.boolean() }))
     .exactOptional(),
+  stateTopics: z.array(z.object({ name: z.string(), group: z.string(), inputs: z.array(z.string()) })).exactOptional(),
   groups: z.array(z.object({ name: z.string(), unread: count, reread: count, missing: count })).exactOptional(),
   endedAs: z.enum(['primary', 'standby']).exactOptional(),
 });

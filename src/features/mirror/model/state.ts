@@ -55,10 +55,20 @@ export interface MirrorRecord {
   readonly takeover: readonly TopicTakeover[];
   /** Absent in a record of 0.6.0. The entries outlast a failover and the mirror, so that `provision` does not reset these configs. */
   readonly copiedConfigs?: readonly CopiedConfig[];
+  /** The topics that are mirrored for a group's sake, and not by `mirror.topics`. */
+  readonly stateTopics?: readonly StateTopic[];
   /** The result of the planned failover that made this cluster the primary, for a run that repeats the command. */
   readonly groups?: readonly TranslatedGroup[];
   /** With role `none`: the last role. */
   readonly endedAs?: 'primary' | 'standby';
+}
+
+/** A changelog or repartition topic of a stream processor. */
+export interface StateTopic {
+  readonly name: string;
+  readonly group: string;
+  /** The topics of `mirror.topics` that the group reads. */
+  readonly inputs: readonly string[];
 }
 
 export interface CopiedConfig {
@@ -85,6 +95,8 @@ export interface TranslatedGroup {
 export interface MirrorLink extends TopicLink {
   /** The log start offsets of a compacted topic when it was linked. Absent if the workers were those of 0.6.0, which note no incidents. */
   readonly logStarts?: string;
+  /** Set on a changelog of Quix Streams. Up to 0.10.0, its copies kept the headers with the primary's offsets. */
+  readonly dropsOffsetHeaders?: true;
 }
 
 /** The last comparison of a whole topic, in conf/mirror-comparisons.json on the standby. */

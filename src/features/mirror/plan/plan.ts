@@ -1,7 +1,7 @@
 // Plans the mirror for `provision`, in two parts. The write block comes first, because the rest compares logs that must not change.
 import { AppError, errorMessageOf } from '../../../errors/app-error.js';
-import { formatList } from '../../../util/text.js';
-import type { MirrorRecord } from '../model/state.js';
+import { escapeInvisibleChars, formatList } from '../../../util/text.js';
+import type { MirrorRecord, StateTopic } from '../model/state.js';
 import { unblockableWriters } from '../model/acls.js';
 import { declaredOn, configToCopy, lowerSettingsOf, observeMember, withCopiedConfigs, withPrimaryConfigs } from '../model/configs.js';
 import { topicsIn } from '../model/connectors.js';
@@ -9,6 +9,7 @@ import { MIRROR_NAME, isSelectedTopic, RECORDS_CONNECTOR } from '../model/names.
 import { blockSteps, copySteps, dropSteps, namesIn, type PlannedStep } from './steps.js';
 import { copiedOffsets } from '../model/positions.js';
 import { failoverTargetOf, isSuperseded, pairingError, wantedRecord } from '../model/roles.js';
+import { patternsOf, selectTopics, topicFilterOf, withStateTopics, type Selection } from '../model/selection.js';
 import { activeRecordOf, type PairMember, type MirrorTopic, type ObservedMember, type Pair } from '../model/member.js';
 import { planTopics, holdIfUnsupported, type HeldTopic, type TopicsPlan } from './topics.js';
 
@@ -22,7 +23,7 @@ export interface MirrorPlan {
   /** Why the logs or groups could not be read. The plan then has only the write block. */
   readonly unreadable?: string;
   /** Set if both clusters were read and no failover is unfinished. */
-  readonly pair?: Pair & { readonly topics: TopicsPlan; readonly hasOffsets: boolean };
+  readonly pair?: Pair & { readonly topics: TopicsPlan; readonly hasOffsets: boolean; readonly newStateTopics: readonly StateTopic[] };
 }
 
 /** `observed` is null if only the peer's hosts respond, or none of them. */
@@ -43,19 +44,6 @@ export function linkedTopicsOf({ standby, topics }: NonNullable<MirrorPlan['pair
     const partitions = Math.min(topic.partitions, standby.topics.get(topic.name)?.partitions ?? 0);
     return starting.has(topic.name) || partitions === 0 ? [] : [{ ...topic, partitions }];
   });
-}
-
-export const patternsOf = (...pairMembers: readonly (Pick<PairMember, 'cluster'> | null)[]): readonly string[] =>
-  pairMembers.flatMap((member) => member?.cluster.mirror?.topics ?? []);
-
-/** Selects the topics that are mirrored, or were until now. */
-export function topicFilterOf(...pairMembers: readonly (PairMember | null)[]): (topic: string) => boolean {
-  const recorded = new Set(pairMembers.flatMap((member) => member?.record()?.topics.map(({ name }) => name) ?? []));
-  const patterns = patternsOf(...pairMembers);
-  const internal = new Set(
-    pairMembers.flatMap((member) => member?.cluster.topics.flatMap((topic) => (topic.internal ? [topic.name] : [])) ?? []),
-  );
-  return (topic) => recorded.has(topic) || (isSelectedTopic(topic, patterns) && !internal.has(topic));
 }
 
 /** @param peer or the reason why its hosts cannot be read */
@@ -153,37 +141,35 @@ async function planPair(own: ObservedMember, peer: ObservedMember, isReadable?: 
     };
   }
   return ofOwn.role === 'primary'
-    ? planCopy({ primary: own, standby: peer }, ofOwn, ofPeer, isReadable)
-    : planCopy({ primary: peer, standby: own }, ofPeer, ofOwn, isReadable);
+    ? planCopy(await selectTopics({ primary: own, standby: peer }), ofOwn, ofPeer, isReadable)
+    : planCopy(await selectTopics({ primary: peer, standby: own }), ofPeer, ofOwn, isReadable);
 }
 
 /** The next `provision` creates a declared topic again, so that one keeps its write block. */
 const isGone = (name: string, { primary, standby }: Pair): boolean =>
   [primary, standby].every(({ member, topics }) => !topics.has(name) && declaredOn(member, name) === undefined);
 
-async function planCopy(pair: Pair, ofPrimary: MirrorRecord, ofStandby: MirrorRecord, isReadable?: TopicFilter): Promise<MirrorPlan> {
-  const { primary, standby } = pair;
-  const patterns = patternsOf(primary.member, standby.member);
-  const selected = [...primary.topics.values()].filter(({ name }) => isSelectedTopic(name, patterns));
+async function planCopy(pair: Selection, ofPrimary: MirrorRecord, ofStandby: MirrorRecord, isReadable?: TopicFilter): Promise<MirrorPlan> {
+  const { primary, standby, selected } = pair;
   const names = [...new Set([...namesIn(ofStandby), ...selected.map(({ name }) => name)])].toSorted();
-  const dropped = namesIn(ofStandby).filter((name) => !isSelectedTopic(name, patterns) || isGone(name, pair));
+  const dropped = namesIn(ofStandby).filter((name) => !pair.isSelected(name) || isGone(name, pair));
   const kept = names.filter((name) => !dropped.includes(name));
+  const stateTopics = pair.stateTopics.filter(({ name }) => kept.includes(name));
   const hasConnector = standby.connectors?.some(({ name }) => name === RECORDS_CONNECTOR) === true;
   // A worker without the mirror's certificate cannot read the offsets, and this plan gives it one.
   const copied = hasConnector
     ? await copiedOffsets(standby.member).catch((error: unknown) => nullIfWorkerLacksFiles(error, standby))
     : null;
   const topics = await planTopics(pair, selected, ofStandby.topics, copied ?? new Map(), isReadable);
+  const newStateTopics = stateTopics.filter(({ name }) => topics.starts.some((start) => start.name === name));
   const configs = topics.mirrored.map((topic) => configToCopy(topic, standby));
-  const blocked = blockSteps(standby, withCopiedConfigs(withTopics(ofStandby, names), configs));
+  const blocked = blockSteps(standby, withCopiedConfigs(withStateTopics(withTopics(ofStandby, names), stateTopics), configs));
   const isNew = activeRecordOf(standby.member) === null && !isSuperseded(standby.member, primary.member);
-  // The run that prints the notes may have created a declared topic by then.
-  const declared = primary.member.cluster.topics.filter(({ internal }) => !internal);
   const problems = topics.held.map(({ name, reason, fix }) => `Topic ${name} is not mirrored: ${reason}. ${fix.fix}`);
   return {
     block: [
       ...blocked.steps,
-      ...blockSteps(primary, withPrimaryConfigs(withTopics(ofPrimary, kept), primary)).steps,
+      ...blockSteps(primary, withPrimaryConfigs(withStateTopics(withTopics(ofPrimary, kept), stateTopics), primary)).steps,
       ...relinkSteps(standby, topics),
     ],
     // Linking saves the record itself, so topics are dropped before it.
@@ -192,24 +178,33 @@ async function planCopy(pair: Pair, ofPrimary: MirrorRecord, ofStandby: MirrorRe
         ? []
         : await copySteps(pair, topics, dropSteps(standby, blocked.record, dropped)),
     problems,
-    notes: [
-      ...problems,
-      ...shortfallsOf(topics.mirrored, standby).map(({ name, text }) => `Topic ${name} ${text}.`),
-      ...patterns
-        .filter((one) => ![...selected, ...declared].some(({ name }) => isSelectedTopic(name, [one])))
-        .map((one) => `No topic of ${primary.member.name} matches ${one} in mirror.topics.`),
-      ...[primary, standby]
-        .filter(({ connectors }) => connectors === null)
-        .map(({ member }) => `No Connect worker of ${member.name} responds, so its part of the mirror is not compared.`),
-    ],
+    notes: [...problems, ...notesOf(pair, topics, newStateTopics)],
     refusals: [
       ...unblockableErrors(primary, names),
       ...unblockableErrors(standby, names),
       ...atLeastOnceErrors(standby),
       ...(isNew ? topics.held.map(heldTopicError) : []),
     ],
-    pair: { ...pair, topics, hasOffsets: copied !== null },
+    pair: { primary, standby, topics, hasOffsets: copied !== null, newStateTopics },
   };
+}
+
+function notesOf({ primary, standby, selected }: Selection, { mirrored }: TopicsPlan, added: readonly StateTopic[]): readonly string[] {
+  // The run that prints the notes may have created a declared topic by then.
+  const declared = primary.member.cluster.topics.filter(({ internal }) => !internal);
+  return [
+    ...added.map(
+      ({ name, group, inputs }) =>
+        `Topic ${name} is mirrored too, and blocked on the standby: it has state of group ${escapeInvisibleChars(group)}, which reads ${formatList(inputs)}.`,
+    ),
+    ...shortfallsOf(mirrored, standby).map(({ name, text }) => `Topic ${name} ${text}.`),
+    ...patternsOf(primary.member, standby.member)
+      .filter((one) => ![...selected, ...declared].some(({ name }) => isSelectedTopic(name, [one])))
+      .map((one) => `No topic of ${primary.member.name} matches ${one} in mirror.topics.`),
+    ...[primary, standby]
+      .filter(({ connectors }) => connectors === null)
+      .map(({ member }) => `No Connect worker of ${member.name} responds, so its part of the mirror is not compared.`),
+  ];
 }
 
 async function nullIfWorkerLacksFiles(error: unknown, { member }: ObservedMember): Promise<null> {

@@ -1,7 +1,8 @@
 // Decides for each topic whether the mirror can copy it, and from where. It never appends to records that it has not copied itself.
 import { isCompacted } from '../../../model/queries/topics.js';
 import { formatList, pluralize } from '../../../util/text.js';
-import { remedy, toRemedy } from '../../../model/checks/remedy.js';
+import { isQuixChangelog } from '../../../model/queries/quix-streams.js';
+import { conditional, destroys, ops, remedy, toRemedy } from '../../../model/checks/remedy.js';
 import type { Topic } from '../../../model/cluster.js';
 import { mapInParallel } from '../../../util/collections.js';
 import type { TopicAlteration } from '../../../model/kafka-admin.js';
@@ -61,7 +62,9 @@ export async function planTopics(
     const { name } = source;
     const copy = standby.topics.get(name);
     const link = linkOf.get(name) ?? null;
-    const isLinked = link !== null && link.id === copy?.id && link.peerId === source.id;
+    const isSameCopy = link !== null && link.id === copy?.id && link.peerId === source.id;
+    const hasOffsetHeaders = isSameCopy && isQuixChangelog(name) && link.dropsOffsetHeaders !== true;
+    const isLinked = isSameCopy && !hasOffsetHeaders;
     if (!isReadable(name)) {
       if (isLinked) plan.mirrored.push(source);
       continue;
@@ -70,7 +73,7 @@ export async function planTopics(
       (await mismatchOf(source, copy, isLinked, pair)) ??
       (await (isLinked ? truncation(source, copied, ends, pair) : startOf(source, copy, link?.id === copy?.id, pair)));
     if (start !== null && 'reason' in start) {
-      plan.held.push(start);
+      plan.held.push(hasOffsetHeaders ? withOffsetHeaders(name, pair) : start);
       continue;
     }
     plan.mirrored.push(source);
@@ -80,6 +83,12 @@ export async function planTopics(
   }
   return plan;
 }
+
+const withOffsetHeaders = (name: string, { standby: { member } }: Pair): HeldTopic => ({
+  name,
+  reason: `its copy on ${member.name} has headers with offsets of the primary, so Quix Streams would skip those records`,
+  fix: remedy`Run ${conditional(destroys('fams-ops topics delete', name, '-i', member.cluster.file))} and ${conditional(ops.provision)}, which copies the topic anew.`,
+});
 
 /** Why MirrorMaker 2 cannot copy this topic unchanged, whatever the standby is like. */
 export function holdIfUnsupported({ name, effective }: MirrorTopic): HeldTopic | null {

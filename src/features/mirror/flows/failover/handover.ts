@@ -13,12 +13,12 @@ import type { TranslatedGroup } from '../../model/state.js';
 import { partitionName } from '../../../../model/plan/replicas.js';
 import { logStartsOf } from '../../model/compare/doubts.js';
 import { alterationOf, configToCopy, currentCopiedConfig, headroomAlteration, withCopiedConfigs } from '../../model/configs.js';
-import { mirrorConfigs } from '../../model/connectors.js';
+import { headerMarkOf, mirrorConfigs } from '../../model/connectors.js';
 import type { FailoverContext } from './decision.js';
 import { requireEqualLogs, type CheckedLogs } from './equal-logs.js';
 import { groupsOn } from '../../model/groups.js';
 import { measureLag, type PartitionLag } from '../../model/lag.js';
-import { topicFilterOf } from '../../plan/plan.js';
+import { topicFilterOf } from '../../model/selection.js';
 import { copiedOffsets, withLastRecords, type MirrorStart } from '../../model/positions.js';
 import { activeGroupErrors } from './readiness.js';
 import {
@@ -134,7 +134,7 @@ async function release({ primary, standby, topics, epoch }: Handover, copies: re
     const copy = standby.topics.get(topic.name) ?? topic;
     const starts = partitionsOf([topic]).map((one) => [offsetOf(theirs, one), offsetOf(own, one)] as const);
     const link = { id: topic.id, peerId: copy.id, ...(primary.hasMirrorConnector && { logStarts: logStartsOf(copy, starts) }) };
-    return { name: topic.name, link };
+    return { name: topic.name, link: { ...link, ...headerMarkOf(topic.name) } };
   });
   const record = withCopiedConfigs(
     recordOf(member),

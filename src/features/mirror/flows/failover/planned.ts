@@ -15,7 +15,8 @@ import {
 } from './decision.js';
 import { checkLogs } from './equal-logs.js';
 import { handOver } from './handover.js';
-import { isSelectedTopic, RECORDS_CONNECTOR } from '../../model/names.js';
+import { RECORDS_CONNECTOR } from '../../model/names.js';
+import { hasStateName, selectTopics, type Selection } from '../../model/selection.js';
 import { atLeastOnceErrors, heldTopicError, planMirror } from '../../plan/plan.js';
 import type { PlannedStep } from '../../plan/steps.js';
 import { copiedOffsets } from '../../model/positions.js';
@@ -30,21 +31,21 @@ import { mapInParallel } from '../../../../util/collections.js';
 
 export async function decideHandover({ pair, record, plan: base, request }: FailoverSituation): Promise<FailoverDecision> {
   const { allow, pause } = request;
-  const { own: standby, observed: primary } = pair;
-  const { member } = standby;
-  if (primary === null)
+  const { own, observed } = pair;
+  const { member } = own;
+  if (observed === null)
     throw new AppError('HOST_UNREACHABLE', `A planned failover needs ${base.standby}, which cannot be read: ${pair.reason}`, {
       todo: [`Bring it back, then run the same command again. If it is gone, run ${failoverCommand(member, ' --source-lost')}.`],
     });
-  const theirs = activeRecordOf(primary.member);
+  const theirs = activeRecordOf(observed.member);
   const hasReleased = theirs?.role === 'standby' && theirs.epoch === record.epoch + 1;
   if (!hasReleased && (theirs?.role !== 'primary' || theirs.epoch !== record.epoch || ![null, 'handover'].includes(theirs.phase)))
     throw refuse(
-      `${primary.member.name} is not the primary of epoch ${record.epoch}.`,
+      `${observed.member.name} is not the primary of epoch ${record.epoch}.`,
       'Run "fams-ops verify --only mirror" to see what is unfinished.',
     );
-  const patterns = (member.cluster.mirror ?? primary.member.cluster.mirror)?.topics ?? [];
-  const topics = [...primary.topics.values()].filter(({ name }) => isSelectedTopic(name, patterns));
+  const selection = await selectTopics({ primary: observed, standby: own });
+  const { primary, standby, selected: topics } = selection;
   const hasConnector = standby.connectors?.some(({ name }) => name === RECORDS_CONNECTOR) === true;
   const copied = hasConnector ? await copiedOffsets(member) : null;
   const isResumed = hasReleased || theirs.phase === 'handover';
@@ -52,7 +53,7 @@ export async function decideHandover({ pair, record, plan: base, request }: Fail
   const readiness = await checkReadiness({ primary, standby }, topics, copied, allow, isResumed || incomplete.length > 0 ? null : pause);
   // A resumed run must end the block of writes. Its plan still names what runs.
   const running = isResumed ? [] : request.participant.refusalsOf({ primary, standby });
-  throwIfRefused([...incomplete, ...readiness.refusals, ...running]);
+  throwIfRefused([...incomplete, ...(isResumed ? [] : deletedStateErrors(selection)), ...readiness.refusals, ...running]);
   // A resumed run compares the logs only once the mirror has caught up again.
   const { differences, proven } = isResumed ? { differences: [], proven: [] } : await checkLogs({ primary, standby, topics }, request);
   const unchecked = usersWithUncheckedPassword(standby);
@@ -81,6 +82,17 @@ export async function decideHandover({ pair, record, plan: base, request }: Fail
   };
   return { plan, run, changesPeer: true };
 }
+
+/** A reset of a Kafka Streams application deletes its state topics. With their copies, it would count its input on top of the old state. */
+const deletedStateErrors = ({ primary, standby, isSelected }: Selection): readonly AppError[] =>
+  [...standby.topics.keys()]
+    .filter((name) => hasStateName(name) && isSelected(name) && !primary.topics.has(name))
+    .map((name) =>
+      refuse(
+        `Only ${standby.member.name} has ${name}, so a stream processor would continue from a state that ${primary.member.name} does not have.`,
+        `Save it with "fams-ops backup" if you need it. Then run "fams-ops topics delete ${name} -i ${standby.member.cluster.file}" and "fams-ops provision".`,
+      ),
+    );
 
 interface Mirrored {
   readonly topics: Parameters<typeof planTopics>[1];

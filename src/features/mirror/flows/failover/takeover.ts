@@ -21,7 +21,7 @@ import {
 import { unblockNewPrimary } from './handover.js';
 import { checkpointedGroups, groupsOn } from '../../model/groups.js';
 import { RECORDS_CONNECTOR } from '../../model/names.js';
-import { topicFilterOf } from '../../plan/plan.js';
+import { topicFilterOf } from '../../model/selection.js';
 import { copiedOffsets, readPositions } from '../../model/positions.js';
 import {
   amendRecord,

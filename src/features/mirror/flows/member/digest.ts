@@ -2,6 +2,7 @@
 import { hash } from 'node:crypto';
 import { crc32 } from 'node:zlib';
 import type { FetchedRecord } from '../../../../model/kafka-admin.js';
+import { QUIX_OFFSET_HEADERS } from '../../../../model/queries/quix-streams.js';
 import type { RecordDigest } from '../../model/member.js';
 
 /** The range of the bits that are added to a CRC-32, so that the checksum is still a safe integer. */
@@ -20,12 +21,13 @@ function keyChecksumOf(key: Buffer): number {
   return mix(key, 0) * LOW + (fnv >>> 12);
 }
 
+/** Leaves out the headers that the mirror drops. */
 export function digestOf({ offset, key, value, headers = [], time }: FetchedRecord): RecordDigest {
   const keyChecksum = key === null ? null : keyChecksumOf(key);
   let crc = mix(value, (keyChecksum ?? 1) % 0xffff_fffb);
   let bytes = (key?.length ?? 0) + (value?.length ?? 0);
   for (const header of headers) {
-    crc = mix(header.value, mix(header.key, crc));
+    if (!QUIX_OFFSET_HEADERS.includes(header.key.toString())) crc = mix(header.value, mix(header.key, crc));
     bytes += header.key.length + (header.value?.length ?? 0);
   }
   const digest = 1 + crc * LOW + (Math.max(0, time ?? 0) % (LOW - 3));

@@ -59,6 +59,7 @@ export async function observe(
         { name, id: ids.topics.get(name) ?? '', partitions: partitions.length, config, effective: { ...inherited, ...config } },
       ]),
     ),
+    topicNames: metadata.topics.map(({ name }) => name),
     hasMirrorTopics: MIRROR_TOPICS.every((name) => ids.topics.has(name)),
     topicDefaults: Object.fromEntries([...topicDefaults({ partitions: [] }, configs)].map(([key, { value }]) => [key, value ?? ''])),
     acls,
