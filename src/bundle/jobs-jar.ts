@@ -18,8 +18,11 @@ import { sha256 } from '../util/sha256.js';
 /** Folder in jobs/ for one Spark generation. Shared sources are in jobs/common. */
 export type SparkJobsModule = 'spark-1.3' | 'spark-4';
 
-const JAVA_MODULES = ['spark-1.3', 'spark-4', 'connect', 'oauth'] as const;
+const JAVA_MODULES = ['spark-1.3', 'spark-4', 'connect', 'oauth', 'broker'] as const;
 export type JavaModule = (typeof JAVA_MODULES)[number];
+
+/** @public used by scripts/jobs-jar.mjs */
+export const MODULES_OF_BUILD: readonly JavaModule[] = ['spark-1.3', 'broker'];
 
 const JOBS_DIR = fileURLToPath(packageFileUrl('jobs/'));
 const SOURCES = join('src', 'main');
@@ -117,9 +120,9 @@ async function saveJar(path: string, sources: string, built: Buffer): Promise<Jo
 
 const packagedJarPath = (module: JavaModule, jobsDir: string): string => join(jobsDir, module, 'target', JAR);
 
-/** In a clone, the build makes the Spark 1.3 jar. Each other jar is built by the first command that needs it, and goes into the cache. */
+/** In a clone, the build makes the jars of MODULES_OF_BUILD. Each other one is built by the first command that needs it, and is cached. */
 const jarPathOf = (module: JavaModule, jobsDir: string, sources: string, cacheDir: string): string =>
-  module === 'spark-1.3'
+  MODULES_OF_BUILD.includes(module)
     ? packagedJarPath(module, jobsDir)
     : join(cacheDir, `${SPARK_JOBS_BUNDLE.directory}-${module}-${sources.slice(0, 32)}.jar`);
 
@@ -131,10 +134,9 @@ async function build(module: JavaModule, jobsDir: string, options: ObtainBundleO
     await runMaven(['-B', '-Dmaven.test.skip=true', 'package'], join(dir, module), {
       ...options,
       purpose: 'build the jobs jar',
-      workaround:
-        module === 'spark-1.3'
-          ? `Or run "npm run build" on another machine and copy jobs/${module}/target from there.`
-          : `Or run "fams-ops bundle" on another machine and copy ${options.cacheDir} from there.`,
+      workaround: MODULES_OF_BUILD.includes(module)
+        ? `Or run "npm run build" on another machine and copy jobs/${module}/target from there.`
+        : `Or run "fams-ops bundle" on another machine and copy ${options.cacheDir} from there.`,
     }).catch((error: unknown) => {
       throw explainOldJdk(error);
     });

@@ -4,6 +4,7 @@ import { obtainBundle, productSource, type SoftwareSource } from '../bundle/obta
 import { identifyJmxExporterBundle, JMX_EXPORTER_RELEASE, jmxExporterProduct } from '../bundle/products/jmx-exporter.js';
 import { kafkaProduct } from '../bundle/products/kafka.js';
 import { sparkProduct } from '../bundle/products/spark.js';
+import { BROKER_TOOLS } from '../model/broker-tools.js';
 import type { Cluster } from '../model/cluster.js';
 import { sparkGenerationOf } from '../features/streaming/index.js';
 import { connectSoftware, connectLockFilesOf } from '../features/connect/live/software/sources.js';
@@ -15,6 +16,7 @@ import { OAUTH_EXTENSION } from '../kafka/index.js';
 /** Only the software that a layout names is obtained. */
 export const softwareSourcesOf = (cluster: Cluster): readonly SoftwareSource[] => [
   productSource(kafkaProduct, cluster.software.kafka),
+  moduleSource('broker', BROKER_TOOLS),
   productSource(sparkProduct, cluster.software.spark),
   sparkJobsSource(sparkGenerationOf(cluster).jobs),
   ...connectSoftware(cluster),

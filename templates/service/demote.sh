@@ -1,8 +1,8 @@
 #!/bin/sh
-# demote.sh BASE: supervise.sh runs this before each start of a Kafka 4 broker. It moves the broker to the end of the replica list of each
-# partition from which somebody has deleted segments. Otherwise Kafka would elect it as the preferred leader, and the followers would
-# delete their copies. Holding the broker back for good would take down a cluster in which every replica lacks those files.
-# An empty OFFSET.lost in a replica's directory asks for that, and is filled once it is done. bin/kafka.demote has Kafka's class path.
+# demote.sh BASE: supervise.sh runs this before each start of a Kafka 4 broker. If the broker led a partition from which somebody has
+# deleted segments, the followers would delete their copies. This script marks such segments with OFFSET.lost in the replica's directory.
+# Demote.java of jobs/broker then makes the broker the last replica, and deletes run/kafka.waits once the broker may start.
+# bin/kafka.demote has its class path. If run/kafka.accepted names this process, the user has accepted the loss; see accept-loss.sh.
 set -u
 export LC_ALL=C
 base=$1
@@ -14,7 +14,8 @@ run=$service.demote
 # shellcheck source=templates/service/causes.sh
 . "$base/bin/causes.sh"
 
-longest_wait=45 # seconds; after that the broker starts, and Demote.java goes on beside it
+retry_pause=5 # seconds before Java runs again after a failure
+reason='segments were deleted here, so it waits until other brokers lead those partitions. To give the records up instead, delete the *.lost files in its data directories'
 
 # mark_cut_start: Kafka moves the oldest leader epoch along when it deletes segments, but may crash before that is on disk; it renames
 # them first. segments-delete.sh records what it has kept. fams-ops.cut prevents a second marker once the user has accepted the loss.
@@ -52,30 +53,34 @@ mark_replicas() {
   done
 } 2>/dev/null
 
-pending_markers() {
+missing_segments() {
   needs dir | while IFS= read -r dir; do
     for marker in "$dir"/*-*[0-9]/*.lost; do
-      [ ! -e "$marker" ] || [ -s "$marker" ] || [ -e "${marker%.lost}.log" ] || printf '%s\n' "$marker"
+      [ ! -e "$marker" ] || [ -e "${marker%.lost}.log" ] || printf '%s\n' "$marker"
     done
   done
 }
 
-# Java compiles the source file. A runtime without the module jdk.compiler says so in the service's output.
 # shellcheck source=/dev/null disable=SC2086 # a list of options
 exec_demotion() {
   claim "$run.pid" && [ ! -e "$service.down" ] && . "$base/conf/tools.env" || exit 1
   exec "$JAVA_HOME/bin/java" $KAFKA_JVM_PERFORMANCE_OPTS -Xmx128m -XX:TieredStopAtLevel=1 -cp "$(cat "$base/bin/$component.demote")" \
-    "$base/bin/Demote.java" "$base/conf/tools.properties" "$(sed -n 's/^node\.id=//p' "$base/conf/server.properties")"
+    fams.broker.Demote "$base"
+}
+
+# pause SECONDS: a stop ends only the parent. The files in run/ then belong to the next start.
+pause() {
+  sleep "$1"
+  process "$PPID" && [ "$state" != Z ] || exit 1
 }
 
 mark_replicas
-[ -n "$(pending_markers)" ] || exit 0
-pending_markers | exec_demotion &
-job=$!
-echo 'making itself the last replica of the partitions from which somebody has deleted segments' >"$service.waits"
-waited=0
-while [ "$waited" -lt "$longest_wait" ] && process "$job" && [ "$state" != Z ]; do
-  sleep 1
-  waited=$((waited + 1))
+while [ -n "$(missing_segments)" ]; do
+  echo "$reason" >"$service.waits"
+  missing_segments | exec_demotion &
+  job=$!
+  while [ -e "$service.waits" ] && process "$job" && [ "$state" != Z ]; do pause 1; done
+  [ -e "$service.waits" ] && [ "$(cat "$service.accepted" 2>/dev/null)" != "$(cat "$service.child")" ] || break
+  pause "$retry_pause"
 done
 rm -f "$service.waits"

@@ -6,6 +6,7 @@ import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 
 const PATIENCE = { timeout: 240_000, interval: 2000 };
 const RECORDS = Array.from({ length: 30_000 }, (_, i) => `k:${String(i).padStart(90, '0')}`);
+const HOSTS = [1, 2, 3];
 const FIRST_SEGMENT = '00000000000000000000';
 /** Kafka elects the preferred leaders every second, so no moment of a start is safe by chance. */
 const KAFKA_4_CONFIG = { 'offsets.topic.num.partitions': 1, 'leader.imbalance.check.interval.seconds': 1 };
@@ -49,6 +50,11 @@ describeGenerations(
         await (host === null ? fams.succeed(...argv.slice(1)) : faults.run(incomplete, argv));
       expect(await kcat.consume('orders')).toHaveLength(RECORDS.length);
       expect(await problems('kafka.corruption')).toEqual([]);
+    }
+
+    async function bootAll(): Promise<void> {
+      for (const host of HOSTS) await bed.boot(host);
+      for (const component of ['controller', 'kafka'] as const) for (const host of HOSTS) await faults.service(host, 'start', component);
     }
 
     beforeAll(async () => {
@@ -130,6 +136,24 @@ describeGenerations(
       await repair(leader);
     });
 
+    it.runIf(generation === KAFKA_4)('waits if all hosts have crashed and Kafka would elect it, until the files are back', async () => {
+      const [leader = NaN, ...followers] = await hostsOf('orders');
+      const segment = `kafka-logs/orders-0/${FIRST_SEGMENT}.log`;
+      await shell(leader, `mv ${segment} segment`);
+      // The leader goes last, so that it is the only replica that Kafka may elect.
+      for (const host of followers) await faults.service(host, 'stop', 'kafka', '120');
+      await Promise.all(HOSTS.map((host) => bed.kill(host)));
+      await bootAll();
+      await expect.poll(() => shell(leader, 'cat .fams-ops/*/log/kafka.out'), PATIENCE).toMatch(/broker \d has those records/);
+      await expect.poll(async () => (await problems('kafka.corruption')).map(({ status }) => status), PATIENCE).toEqual(['crit']);
+      await fams.fail(5, 'RISK_REFUSED', 'start');
+      expect(await shell(leader, 'cat .fams-ops/*/run/kafka.waits')).toContain('segments were deleted here');
+      await shell(leader, `mv segment ${segment}`);
+      await electPreferredLeaders();
+      expect(await kcat.consume('orders')).toHaveLength(RECORDS.length);
+      await shell(leader, 'rm kafka-logs/orders-0/*.lost');
+    });
+
     it('gets a warning if no replica has them, until the loss is accepted', async () => {
       await faults.topics(1, '--create', '--topic', 'single', '--replica-assignment', '0', '--config', 'segment.bytes=1048576');
       await kcat.produceKeyed('single', RECORDS, '-X', 'batch.num.messages=500', '-X', 'acks=1');
@@ -140,6 +164,15 @@ describeGenerations(
       await faults.run(1, finding?.commands.at(-1)?.argv ?? []);
       await fams.run('restart', ...brokerOn(1), '--allow', 'downtime', '--allow', 'min-isr');
       expect(await problems('kafka.corruption')).toEqual([]);
+    });
+
+    it.runIf(generation === KAFKA_4)('starts by itself if every replica lacks the same segment', async () => {
+      for (const host of HOSTS) await deleteFirstSegment(host, 'orders');
+      await Promise.all(HOSTS.map((host) => bed.kill(host)));
+      await bootAll();
+      await expect.poll(() => problems('kafka.isr'), PATIENCE).toEqual([]);
+      expect((await kcat.consume('orders')).at(-1)).toContain(RECORDS.at(-1)?.slice(2));
+      expect((await problems('kafka.corruption')).map(({ status }) => status)).toContain('warn');
     });
   },
 );

@@ -15,6 +15,7 @@ const runs: readonly (readonly [name: string, folders: readonly string[], run: J
   ['Spark 4', ['spark-4'], await runJavaTests('spark-4')],
   ['Kafka Connect', ['connect'], await runJavaTests('connect')],
   ['OAuth', ['oauth'], await runJavaTests('oauth')],
+  ["the brokers' hosts", ['broker'], await runJavaTests('broker')],
 ];
 
 describe.each(runs)('the Java jobs for %s', (_module, folders, { started, code, tests, warnings, said }) => {

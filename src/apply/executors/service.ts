@@ -3,6 +3,8 @@ import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scri
 import type { ServiceDefinition } from '../../model/component.js';
 import { sequentialExecutor, type ExecutorResult, type ExecutorContext } from './executor.js';
 import { isApplication } from '../../model/queries/applications.js';
+import type { ActionOfKind } from '../../model/plan/action.js';
+import { KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import { poll } from '../../util/poll.js';
 
 /** A bad option or an unreadable file makes a JVM exit within this time. Readiness is checked later by a gate. */
@@ -19,15 +21,17 @@ const WRONG_ARGUMENTS = 2;
 const STILL_RUNNING = 3;
 const ORPHAN = 4;
 
-export const serviceStartExecutor = sequentialExecutor<'service-start', ExecutorContext>(({ service }, context) => start(service, context));
+export const serviceStartExecutor = sequentialExecutor<'service-start', ExecutorContext>(async (action, context) =>
+  releaseBroker(await start(action.service, context), action, context),
+);
 
 export const serviceStopExecutor = sequentialExecutor<'service-stop', ExecutorContext>(({ service, kill }, context) =>
   stop(service, kill, context),
 );
 
 /** Restarts unconditionally; the plan has already decided that a restart is needed. */
-export const serviceRestartExecutor = sequentialExecutor<'service-restart', ExecutorContext>(({ service }, context) =>
-  restart(service, context),
+export const serviceRestartExecutor = sequentialExecutor<'service-restart', ExecutorContext>(async (action, context) =>
+  releaseBroker(await restart(action.service, context), action, context),
 );
 
 export const serviceBootExecutor = sequentialExecutor<'service-boot', ExecutorContext>(({ service }, context) =>
@@ -41,6 +45,19 @@ export const offsetSamplerExecutor = sequentialExecutor<'service-marks', Executo
 export const supervisorRenewalExecutor = sequentialExecutor<'service-supervisor', ExecutorContext>(({ service }, context) =>
   adjust('renew', service, context, `update the supervisor of ${service.component}`),
 );
+
+/** A broker with deleted segments waits for its peers on its host. An action with the risk `data-loss` runs only once the user accepts it. */
+async function releaseBroker(
+  started: ExecutorResult,
+  { service, risks }: ActionOfKind<'service-start' | 'service-restart'>,
+  { session }: ExecutorContext,
+): Promise<ExecutorResult> {
+  if (started.result === 'failed' || service.component !== KAFKA_COMPONENT || !risks.some(({ name }) => name === 'data-loss'))
+    return started;
+  const outcome = await session.run(loadRemoteScript('accept-loss'), [service.base], { deadlineMs: SLACK_MS });
+  requireScriptSuccess(session, outcome, 'record the accepted data loss');
+  return started;
+}
 
 async function start(service: ServiceDefinition, context: ExecutorContext): Promise<ExecutorResult> {
   const { code, stdout, stderr } = await run(service, ['start', service.component, String(WATCH_S)], START_MS, context, 'start');

@@ -1,4 +1,5 @@
 import { BROKER_METRICS } from '../../model/queries/metrics.js';
+import { BROKER_TOOLS } from '../../model/broker-tools.js';
 import { shellQuote } from '../../errors/shell-quote.js';
 import type { Host } from '../../model/cluster.js';
 import type { ComponentSpec, Instance, Layout, PlannedFile, PortSpec, ResolvedInstances } from '../../model/component.js';
@@ -56,7 +57,8 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
   const { host } = instance;
   const places = hostDirsOf(resolved.cluster, host);
   const dataDirs = instanceDirsOf(instance, 'log.dirs').map((path) => nodeDataDir(path, instance, resolved, holdsPartitions));
-  return kraftNodeLayout(brokerSpec, instance, resolved, {
+  const tools = planBundleInstall(BROKER_TOOLS.name, instance, resolved, `${places.bundles}/${BROKER_TOOLS.directory}`);
+  const node = kraftNodeLayout(brokerSpec, instance, resolved, {
     properties: { path: `${places.conf}/server.properties`, text: serverProperties(instance, places, resolved), mode: 0o644 },
     jvm: { stopMs: 180_000, sampledDirs: dataDirs.map(({ path }) => path) },
     ports: brokerListenersFor(resolved.cluster).map(({ port }): PortSpec => ({
@@ -71,7 +73,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
     files: [
       { path: `${places.conf}/brokers.properties`, text: roster(resolved), mode: 0o644 },
       toolsEnvFile(instance, places),
-      ...demotionFiles(instance, places, resolved),
+      ...demotionFiles(places, [classPathOf(planBundleInstall('kafka', instance, resolved)), `${tools.dir}/*`]),
     ],
     ...(hasCertificateUsers(resolved.cluster) && {
       truststore: { path: clientTruststorePath(places), text: clientTruststoreText(resolved.trust?.clients), mode: 0o644 },
@@ -79,6 +81,8 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
     membership: { caKey: null, format: storageFormatParams(instance, resolved, null) },
     listenerCertificate: listenerCertificateFiles(places.conf),
   });
+  // The broker does not load these classes, so a new build restarts nothing.
+  return { ...node, bundles: [...node.bundles, tools] };
 }
 
 /** Ignores the metadata log, which is a broker's only directory if the broker started before the controllers. */
@@ -86,10 +90,9 @@ const holdsPartitions = (entries: readonly string[]): boolean =>
   entries.some((name) => /.-\d+$/.test(name) && name !== '__cluster_metadata-0' && !name.startsWith('.fams-ops.json.'));
 
 /** The class path comes last, because the supervisor runs the script as soon as that file exists. */
-const demotionFiles = (instance: Instance, { bin }: HostDirs, resolved: ResolvedInstances): readonly PlannedFile[] => [
-  { path: `${bin}/Demote.java`, text: readTemplate('kafka/4/Demote.java'), mode: 0o644 },
+const demotionFiles = ({ bin }: HostDirs, classPath: readonly string[]): readonly PlannedFile[] => [
   { path: `${bin}/demote.sh`, text: readTemplate('service/demote.sh'), mode: 0o755 },
-  { path: `${bin}/kafka.demote`, text: `${classPathOf(planBundleInstall('kafka', instance, resolved))}\n`, mode: 0o644 },
+  { path: `${bin}/kafka.demote`, text: `${classPath.join(':')}\n`, mode: 0o644 },
 ];
 
 /** Environment for operators who run Kafka's own command-line tools on the host. */

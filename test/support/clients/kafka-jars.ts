@@ -5,7 +5,7 @@ import { mkdtemp, rename, rm } from 'node:fs/promises';
 import { homedir, tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { sparkJobsSource } from '../../../src/bundle/jobs-jar.js';
+import { obtainJobsJar, sparkJobsSource } from '../../../src/bundle/jobs-jar.js';
 import { readBundleLockFile } from '../../../src/bundle/lock.js';
 import { fetchJars } from '../../../src/bundle/maven/maven.js';
 import { obtainBundle } from '../../../src/bundle/obtain.js';
@@ -28,6 +28,7 @@ export async function fillCache(generation = DEFAULT_GENERATION): Promise<void> 
   await softwareJars(generation.kafka);
   await obtainBundle(sparkProduct, { version: generation.spark, bundle: 'auto', sha256: null }, options());
   await sparkJobsSource(generation.jobs).obtain(options());
+  await obtainJobsJar(options(), 'broker');
 }
 
 export async function cacheSoftware(sources: readonly SoftwareSource[]): Promise<void> {

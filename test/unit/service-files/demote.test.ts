@@ -3,6 +3,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { serviceStartExecutor } from '../../../src/apply/executors/service.js';
+import { actionHead } from '../../../src/model/plan/action.js';
 import { readTemplate } from '../../../src/service-files/formats/templates.js';
 import { TestService } from '../../support/fakes/test-service.js';
 import { SHELLS, type ShellName } from '../../support/fakes/test-shells.js';
@@ -15,19 +17,22 @@ cd "$HOME"
 echo "$*" >arguments
 cat >input && mv input markers
 while [ -e hangs ]; do sleep 0.1; done
+[ ! -e fails ] || exit 1
 while IFS= read -r marker; do echo done >"$marker"; done <markers
+for base; do :; done
+rm "$base/run/kafka.waits"
 `;
 
 class Broker extends TestService {
   readonly logs = join(this.host.home, 'log dir');
 
-  constructor(shell: ShellName, longestWait = 600) {
+  constructor(shell: ShellName) {
     super(shell);
     onTestFinished(() => this.remove());
     for (const dir of [join(this.base, 'conf'), join(this.host.home, 'bin')]) mkdirSync(dir);
     writeFileSync(join(this.host.home, 'bin/java'), FAKE_JAVA, { mode: 0o755 });
     const files = {
-      'bin/demote.sh': readTemplate('service/demote.sh').replace(/^longest_wait=\d+/m, `longest_wait=${longestWait}`),
+      'bin/demote.sh': readTemplate('service/demote.sh').replace(/^retry_pause=\d+/m, 'retry_pause=1'),
       'bin/kafka.demote': '/kafka/libs/*\n',
       'bin/kafka.needs': `dir ${this.logs}\n`,
       'conf/server.properties': 'node.id=1\n',
@@ -45,8 +50,8 @@ class Broker extends TestService {
     for (const file of files) writeFileSync(join(dir, file), '');
   }
 
-  hang(): void {
-    writeFileSync(join(this.host.home, 'hangs'), '');
+  java(behaviour: 'hangs' | 'fails'): void {
+    writeFileSync(join(this.host.home, behaviour), '');
   }
 
   read(name: 'arguments' | 'markers'): string {
@@ -72,7 +77,7 @@ class Broker extends TestService {
 }
 
 describe.each(SHELLS)('a broker under %s', (shell) => {
-  it('is demoted once for each deleted segment before it starts, and not again after the loss is accepted', async () => {
+  it('is checked for each deleted segment before every start, until the loss is accepted', async () => {
     const broker = new Broker(shell);
     broker.holds('cut', 9, `${padded(80)}.log`);
     broker.holds('gap.a-1', 0, `${padded(0)}.log`, `${padded(40)}.lost`);
@@ -80,13 +85,13 @@ describe.each(SHELLS)('a broker under %s', (shell) => {
     await broker.start();
     const markers = [`cut-0/${padded(9)}.lost`, `gap.a-1-0/${padded(40)}.lost`] as const;
     expect(broker.read('markers').split('\n')).toEqual([...markers.map((name) => join(broker.logs, name)), '']);
-    expect(broker.read('arguments')).toMatch(/-cp \/kafka\/libs\/\* \S+Demote.java \S+tools.properties 1\n$/);
+    expect(broker.read('arguments')).toMatch(/-cp \/kafka\/libs\/\* fams.broker.Demote \S+\n$/);
 
     await broker.call('stop', '5', '5');
     broker.acceptLoss(markers[0]);
     rmSync(join(broker.host.home, 'markers'));
     await broker.start();
-    expect([broker.read('markers'), broker.markers()]).toEqual(['', [markers[1]]]);
+    expect([broker.read('markers'), broker.markers()]).toEqual([`${join(broker.logs, markers[1])}\n`, [markers[1]]]);
   });
 
   it('finds a deleted segment by its index, or beside one that Kafka is deleting', async () => {
@@ -114,18 +119,49 @@ describe.each(SHELLS)('a broker under %s', (shell) => {
     expect([broker.markers(), broker.pid('demote.pid')]).toEqual([[`back-0/${padded(0)}.lost`], undefined]);
   });
 
-  it.each([
-    ['waits', 600, ''],
-    ['starts in the end', 1, 'ready'],
-  ])('%s while no other broker answers, and leaves no process after a stop', async (_name, longestWait, output) => {
-    const broker = new Broker(shell, longestWait);
+  it('waits while no other broker answers, and leaves no process after a stop', async () => {
+    const broker = new Broker(shell);
     broker.holds('cut', 0, `${padded(80)}.log`);
-    broker.hang();
+    broker.java('hangs');
     await broker.call('start');
-    const state = (): readonly unknown[] => [broker.read('markers') !== '', broker.has('waits'), broker.out.trim()];
-    await expect.poll(state, POLL).toEqual([true, output === '', output]);
+    await expect.poll(() => [broker.read('markers') !== '', broker.has('waits'), broker.out], POLL).toEqual([true, true, '']);
     expect(broker.pid('demote.pid')).toBeDefined();
     await broker.call('stop', '30', '5');
     expect([broker.pid('demote.pid'), broker.pid('child')]).toEqual([undefined, undefined]);
+  });
+
+  it('waits while the check fails, except in the one start whose loss the user has accepted', async () => {
+    const broker = new Broker(shell);
+    broker.holds('cut', 0, `${padded(80)}.log`);
+    broker.java('fails');
+    const startsAfterTwoChecks = async (): Promise<number> => {
+      for (let check = 0; check < 2; check++) {
+        rmSync(join(broker.host.home, 'markers'), { force: true });
+        await expect.poll(() => broker.read('markers'), POLL).not.toBe('');
+      }
+      return broker.out.split('ready').length - 1;
+    };
+    await broker.call('start');
+    expect(await startsAfterTwoChecks()).toBe(0);
+
+    const { base } = broker;
+    const service = {
+      component: 'kafka' as const,
+      base,
+      run: '',
+      watched: [],
+      fingerprint: '',
+      logs: [],
+      stopMs: 5000,
+      hasOffsetSampler: false,
+    };
+    const risks = [{ name: 'data-loss', detail: '', lasting: true }] as const;
+    const action = { ...actionHead('h', 'kafka', 'service-start'), summary: '', service, risks };
+    await serviceStartExecutor.run([action], { session: broker.host.session(), base, bundles: {} });
+    await expect.poll(() => broker.out, POLL).toContain('ready');
+
+    await broker.call('stop', '30', '5');
+    await broker.call('start');
+    expect(await startsAfterTwoChecks()).toBe(1);
   });
 });
