@@ -2,11 +2,16 @@
 import type { HostFacts } from '../model/facts.js';
 import type { ConfigValue, EffectiveConfig } from '../model/kafka-config.js';
 import type { PlacedInstance } from '../model/resolved.js';
+import { configCopyPaths } from '../service-files/deployed-config.js';
 import { readProperties } from '../service-files/formats/properties-parser.js';
 
-/** The properties file that the node was started with, or else the one that it will start with; null if neither could be read. */
-export function deployedProperties({ layout: { config } }: PlacedInstance, facts: HostFacts | undefined): string | null {
-  for (const path of config === null ? [] : [config.started, config.path]) {
+/**
+ * The properties file that the node was started with, or else the one that it will start with; null if neither could be read. After
+ * `destroy`, only the data directories have a copy.
+ */
+export function deployedProperties({ layout }: PlacedInstance, facts: HostFacts | undefined): string | null {
+  const { config } = layout;
+  for (const path of config === null ? [] : [config.started, config.path, ...configCopyPaths(layout)]) {
     const file = facts?.files[path];
     if (file?.kind === 'file' && file.text !== null) return file.text;
   }
