@@ -10,7 +10,7 @@ import { toRiskNames } from '../cli/flags.js';
 export default class Stop extends BaseCommand<typeof Stop, ServiceControlResult> {
   static override summary = 'Stop services in reverse start order';
   static override description =
-    'If stopping part of the cluster would disrupt clients or lose the quorum, prints a warning and asks for confirmation. Without a terminal, prints the warning and continues.';
+    'If stopping part of the cluster would disrupt clients or lose the quorum, prints a warning and asks for confirmation. Without a terminal, it needs --allow, unless it stops every broker.';
   static override examples = [example('', 'Stop all services'), example('kafka --limit 192.168.1.2', 'Stop one broker')];
   static override strict = false;
   static override args = { component: Args.string({ description: 'Components to stop, such as kafka or spark-worker. Default: all.' }) };
@@ -21,7 +21,7 @@ export default class Stop extends BaseCommand<typeof Stop, ServiceControlResult>
       options: ['downtime', 'min-isr', 'quorum', 'data-loss', 'programs', 'older-release'],
       helpValue: 'RISK',
       summary:
-        'Accept a risk by name: downtime, min-isr or quorum (skip the prompt), data-loss (a replica lacks segments), programs (kill Spark applications), older-release (stop services set up by a newer fams-ops).',
+        'Accept a risk by name: downtime, min-isr or quorum, data-loss (a replica lacks segments), programs (kill Spark applications), older-release (stop services set up by a newer fams-ops).',
     }),
   };
 

@@ -91,7 +91,7 @@ export const decideDestroy =
         ? []
         : [planBootstrapServersUpdate(resolved, facts, chosen), ...unregisterStages(resolved, chosen)];
     const decision = { stages: [...stop, ...remove, ...departure].filter((stage) => stage.actions.length > 0), notes, refusals };
-    return wholeCluster ? decision : { ...decision, removesInstances: true, warnBeforeStop: true };
+    return wholeCluster ? decision : { ...decision, removesInstances: true, confirmsStops: 'always' };
   };
 
 /** Unregistering must come last: a KRaft controller that is still running would rejoin the quorum automatically. */

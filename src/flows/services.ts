@@ -6,6 +6,7 @@ import type { ActionReport, Stage } from '../model/plan/action.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import { isApplication } from '../model/queries/applications.js';
+import { KAFKA_COMPONENT, placedInstancesOf } from '../model/queries/instances.js';
 import { checkDirsBeforeStart } from '../plan/refusals/directories.js';
 import { electionStagesAfter } from '../plan/preferred-election.js';
 import { planRestart, planStart, planStop } from '../plan/services.js';
@@ -65,6 +66,18 @@ function planOf({ verb, limit, components }: ServiceRequest, resolved: ResolvedC
   return [...starts, ...featureStartStagesOf(resolved, facts, components)];
 }
 
+/** Whoever stops the whole cluster, or every broker, intends the outage. */
+function stopConfirmationOf(
+  { verb, limit, components }: ServiceRequest,
+  resolved: ResolvedCluster,
+): Pick<ReconcileDecision, 'confirmsStops'> {
+  if (verb !== 'stop' || limit.length + components.length === 0) return {};
+  const chosen = hostAndComponentFilter(limit, components);
+  return {
+    confirmsStops: placedInstancesOf(resolved, KAFKA_COMPONENT).every(({ instance }) => chosen(instance)) ? 'on-terminal' : 'always',
+  };
+}
+
 /** Without component names, selects the Kafka tier, plus the streaming tier if it has been launched. */
 export const decideServiceActions =
   (request: ServiceRequest) =>
@@ -76,10 +89,8 @@ export const decideServiceActions =
     );
     const stages = planOf(request, chosen, facts);
     const refusals = firstNonEmptyRefusals(notInstalledErrors(stages, facts), checkDirsBeforeStart(chosen, facts, stages));
-    // Without --limit or a component, "stop" stops the whole cluster, so the outage is intended.
-    const warnBeforeStop = request.verb === 'stop' && request.limit.length + request.components.length > 0;
     const elections = electionStagesAfter(stages, chosen, facts);
-    return { stages: [...stages, ...elections], notes: [], refusals, warnBeforeStop, stopsAreTemporary: true };
+    return { stages: [...stages, ...elections], notes: [], refusals, ...stopConfirmationOf(request, resolved), stopsAreTemporary: true };
   };
 
 function buildResult({ actions }: ApplyResult, { cluster, skippedHosts, options }: Run): Outcome<ServiceControlResult> {

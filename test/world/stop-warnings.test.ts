@@ -1,4 +1,4 @@
-// Stopping part of the cluster warns about the risks, prompts on a terminal, and continues without one. Covers both generations.
+// Stopping part of the cluster warns about the risks, prompts on a terminal, and is refused without one. Covers both generations.
 import { describe, expect, it } from 'vitest';
 import { AppError } from '../../src/errors/app-error.js';
 import { reconcile } from '../../src/run/reconcile/reconcile.js';
@@ -68,8 +68,14 @@ describe.each([
     expect(await stop({ answer: false })).toEqual({ warnings: '', questions: 0, ended: 'done', running: 0 });
   });
 
-  it('warns once and continues without a terminal', async () => {
-    const { warnings, ...rest } = await stop({ off: [1], limit: [2] });
+  it('is refused without a terminal, unless it stops every broker', async () => {
+    expect(await stop({ off: [1], limit: [2] })).toMatchObject({ ended: 'RISK_REFUSED', running: 2 });
+    expect(await stop({ components: [quorumRole] })).toMatchObject({ ended: 'RISK_REFUSED', running: 3 });
+    expect(await stop({ components: ['kafka'] })).toMatchObject({ ended: 'done' });
+  });
+
+  it('warns once of the risks that were accepted', async () => {
+    const { warnings, ...rest } = await stop({ off: [1], limit: [2], allow: ['min-isr', 'quorum'] });
     expect(warnings).toMatch(
       new RegExp(`^warning: stopping kafka .* min-isr: .*\nwarning: stopping ${quorumRole} .* quorum: .*only 1 of 3.*\n$`),
     );

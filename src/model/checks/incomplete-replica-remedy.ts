@@ -30,6 +30,6 @@ export function incompleteReplicaRemedy(replicas: readonly [IncompleteReplica, .
   const stop = conditional(restarts('fams-ops stop kafka --limit', host));
   const leaders = [...new Set(replicas.flatMap(({ incompleteLeader }) => incompleteLeader ?? []))];
   if (leaders.length > 0)
-    return remedy`The leader on ${formatList(leaders)} is incomplete too, so a new copy would be as well. To let an intact replica lead, run ${stop}, then ${conditional(restarts('fams-ops stop kafka --limit', leaders.join()))}; writes may fail meanwhile. Run ${conditional(remove)}, and delete the incomplete replicas on ${formatList(leaders)} too. Then run ${conditional(changes('fams-ops start'))}.`;
+    return remedy`The leader on ${formatList(leaders)} is incomplete too, so a new copy would be as well. To let an intact replica lead, run ${stop}, then ${conditional(restarts('fams-ops stop kafka --limit', leaders.join(), '--allow', 'min-isr'))}; writes may fail meanwhile. Run ${conditional(remove)}, and delete the incomplete replicas on ${formatList(leaders)} too. Then run ${conditional(changes('fams-ops start'))}.`;
   return remedy`Other brokers have these records. To copy the replicas from them, run ${stop}, then ${conditional(remove)}, then ${start}.`;
 }

@@ -46,8 +46,8 @@ export interface ReconcileDecision<S extends Stage = Stage> {
   readonly removesInstances?: true;
   /** True if the user expects to start the stopped services again, so their Java must still work. */
   readonly stopsAreTemporary?: boolean;
-  /** Warn about the risks of stopping the services, and prompt for confirmation on a terminal. */
-  readonly warnBeforeStop?: boolean;
+  /** The risks of stopping the services need a confirmation. With `on-terminal`, a script only gets the warning. */
+  readonly confirmsStops?: 'always' | 'on-terminal';
   /** Those that belong to no single action. */
   readonly consequences?: readonly Consequence[];
   /** Those that count only if the inventory is stale. */
@@ -135,8 +135,7 @@ const confirmStopsIfNeeded = async (
   run: Run,
   { allow }: ReconcileOptions,
   warned: readonly RiskName[],
-): Promise<readonly RiskName[]> =>
-  prepared.warnBeforeStop === true ? confirmServiceStops(prepared.stages, prepared.observation.resolved, run, allow, warned) : warned;
+): Promise<readonly RiskName[]> => (prepared.confirmsStops === undefined ? warned : confirmServiceStops(prepared, run, allow, warned));
 
 /** A run that needs more plan-and-apply rounds than this is not converging. */
 const MAX_ROUNDS = 3;

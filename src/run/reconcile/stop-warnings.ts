@@ -1,10 +1,18 @@
-// Warns before stopping Kafka services while the rest of the cluster is meant to stay up.
+// Asks before stopping Kafka services while the rest of the cluster is meant to stay up.
 import { unacceptedRiskError } from '../../apply/gates.js';
 import { componentSpecs } from '../../registry/specs.js';
 import type { Action, Risk, RiskName, Stage } from '../../model/plan/action.js';
-import type { ResolvedCluster } from '../../model/resolved.js';
+import { KAFKA_COMPONENT } from '../../model/queries/instances.js';
+import type { ObservedCluster } from '../../model/resolved.js';
 import { componentTierFilter } from '../../plan/component-filter.js';
+import { assignedBrokerIds } from '../observe.js';
 import type { Run } from '../run.js';
+
+interface PlannedStops {
+  readonly stages: readonly Stage[];
+  readonly observation: ObservedCluster;
+  readonly confirmsStops?: 'always' | 'on-terminal';
+}
 
 const UNKNOWN_ROLE_RISK: Risk = {
   name: 'downtime',
@@ -13,20 +21,19 @@ const UNKNOWN_ROLE_RISK: Risk = {
 };
 
 /**
- * Warns about the risks of stopping the services and asks for confirmation. Without a terminal it only warns, so scripts can run.
+ * Warns about the risks of stopping the services and asks for confirmation.
  * @param warned risks that this run has already warned about
  * @returns all risks warned about so far
- * @throws AppError RISK_REFUSED if the user declines
+ * @throws AppError RISK_REFUSED if the user declines, or cannot be asked
  */
 export async function confirmServiceStops(
-  stages: readonly Stage[],
-  resolved: ResolvedCluster,
+  { stages, observation, confirmsStops }: PlannedStops,
   run: Pick<Run, 'dependencies' | 'connections' | 'options'>,
   allow: readonly RiskName[],
   warned: readonly RiskName[] = [],
 ): Promise<readonly RiskName[]> {
   const { sink, questions } = run.options;
-  const riskyStops = (await stopRisksOf(stages, resolved, run))
+  const riskyStops = (await stopRisksOf(stages, observation, run))
     .map(({ action, risks }) => ({ action, risks: risks.filter(({ name }) => !warned.includes(name)) }))
     .filter(({ risks }) => risks.length > 0);
   for (const { action, risks } of riskyStops) {
@@ -37,7 +44,7 @@ export async function confirmServiceStops(
   const all = riskyStops.flatMap(({ risks }) => risks);
   const unaccepted = namesOf(all).filter((name) => !allow.includes(name));
   const first = riskyStops.find(({ risks }) => risks.some(({ name }) => unaccepted.includes(name)));
-  if (first !== undefined && questions.interactive && !(await questions.confirm('Stop anyway?'))) {
+  if (first !== undefined && (questions.interactive || confirmsStops === 'always') && !(await questions.confirm('Stop anyway?'))) {
     const risks = unaccepted.flatMap((name) => all.find((risk) => risk.name === name) ?? []);
     throw unacceptedRiskError(first.action, risks);
   }
@@ -49,17 +56,24 @@ const namesOf = (risks: readonly Risk[]): readonly RiskName[] => [...new Set(ris
 /** Risks of each planned stop in the Kafka tier, including transient ones, because "stop" does not wait for those to clear. */
 function stopRisksOf(
   stages: readonly Stage[],
-  resolved: ResolvedCluster,
+  { resolved, facts, metadata }: ObservedCluster,
   { dependencies, connections, options }: Pick<Run, 'dependencies' | 'connections' | 'options'>,
 ): Promise<readonly { readonly action: Action; readonly risks: readonly Risk[] }[]> {
   const live = { ...connections.live, signal: options.signal };
   const isKafkaTier = componentTierFilter(componentSpecs, 'storage');
   const stops = stages.flatMap(({ actions }) => actions).filter(({ kind, component }) => kind === 'service-stop' && isKafkaTier(component));
+  const isDrained = (host: string): boolean => {
+    const { address } = resolved.cluster.hosts.find(({ name }) => name === host) ?? {};
+    const own = metadata.ok ? metadata.value.brokers.filter((broker) => broker.host === address) : [];
+    return metadata.ok && own.length > 0 && !own.some(({ id }) => assignedBrokerIds(metadata.value).has(id));
+  };
   return Promise.all(
     stops.map(async (action) => {
       const { component, host } = action;
       const placed = resolved.placed.find(({ instance }) => instance.component === component && instance.host.name === host);
-      if (placed === undefined) return { action, risks: [UNKNOWN_ROLE_RISK] };
+      // A service that keeps failing, or waits before its start, serves nobody.
+      if (facts.get(host)?.services[component]?.state !== 'running') return { action, risks: [] };
+      if (placed === undefined) return { action, risks: component === KAFKA_COMPONENT && isDrained(host) ? [] : [UNKNOWN_ROLE_RISK] };
       const together = stops.filter((other) => other.component === component && other.host !== host).map((other) => other.host);
       return { action, risks: (await dependencies.runtimeOf(component).stopRisks(placed.instance, resolved, live, together)).risks };
     }),
