@@ -141,7 +141,9 @@ describeGenerations(
       const segment = `kafka-logs/orders-0/${FIRST_SEGMENT}.log`;
       await shell(leader, `mv ${segment} segment`);
       // The leader goes last, so that it is the only replica that Kafka may elect.
-      for (const host of followers) await faults.service(host, 'stop', 'kafka', '120');
+      for (const host of followers) await faults.signal(host, 'kafka', 'STOP');
+      const isr = () => faults.topics(leader, '--describe', '--topic', 'orders');
+      await expect.poll(isr, PATIENCE).toMatch(new RegExp(`Isr: ${leader - 1}\\s`));
       await Promise.all(HOSTS.map((host) => bed.kill(host)));
       await bootAll();
       await expect.poll(() => shell(leader, 'cat .fams-ops/*/log/kafka.out'), PATIENCE).toMatch(/broker \d has those records/);
