@@ -80,8 +80,6 @@ export interface KafkaConfigRules {
   readonly compactedTopicDefaults: (brokers: readonly ComponentSettings[]) => Topic['config'];
   /** The number of in-sync replicas that a write with acks=all needs, given min.insync.replicas and the replication factor. */
   readonly effectiveMinIsr: (configured: number, replicas: number) => number;
-  /** Topic configs with which a broker rejects producers, but still replicates. */
-  readonly rejectWrites: Topic['config'];
   /** A sentence for error messages: what happens when records without keys are sent to a compacted topic. */
   readonly keylessRecordEffect: string;
   /** The config that a broker gets from this server.properties, without dynamic configs. */

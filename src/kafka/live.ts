@@ -27,6 +27,7 @@ export {
 export { consumerGroupsSource, metadata, registeredNodes, usersAndAclsSource } from './live/sources.js';
 export { readGroupsWithStalls } from './live/stalls/read.js';
 export { stallRemedy } from './live/stalls/remedy.js';
+export { readLogEnd } from './live/log-end.js';
 export { readBrokerFiles } from './live/segments.js';
 export { readFetchableEndOffsets } from './live/transactions.js';
 export { ensembleEndpoints } from './zk/admin/ensemble.js';

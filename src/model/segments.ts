@@ -19,6 +19,14 @@ export interface ReplicaFiles extends PartitionId {
   readonly wasCompacted: boolean;
 }
 
+/** What only the content of an active segment tells. */
+export interface LogEnd {
+  /** The log end offset, as the name of the next segment. */
+  readonly base: string;
+  /** The largest record timestamp, in epoch ms; 0 on Kafka 0.8. */
+  readonly newestMs: number;
+}
+
 export interface BrokerFiles {
   readonly replicas: readonly ReplicaFiles[];
   /** The topic whose files a repair has deleted last, if the broker has not been started since. */

@@ -1,12 +1,14 @@
 // Reads what the repair of a full disk needs. A healthy cluster costs no request.
 import { readSecretFiles } from '../hosts/session/read-secret.js';
-import { readBrokerFiles } from '../kafka/live.js';
+import { readBrokerFiles, readLogEnd } from '../kafka/live.js';
 import type { HostName } from '../model/cluster.js';
 import { dataDisksOf, isFullWithReserve } from '../model/queries/disks.js';
 import { KAFKA_COMPONENT, placedInstancesOf, quorumMembersOf } from '../model/queries/instances.js';
 import type { BrokerConfigs } from '../model/queries/topic-settings.js';
+import type { LogEnd, ReplicaFiles } from '../model/segments.js';
 import { assessDiskIncident, isRunning, type DiskIncident } from '../plan/disks/incident.js';
 import type { KnownTopics } from '../plan/disks/protected-topics.js';
+import { groupBy } from '../util/collections.js';
 import { readBrokerConfigs } from './kafka-context.js';
 import type { ClusterObservation } from './observe.js';
 import { lockHostsOf } from './reconcile/locked-run.js';
@@ -36,6 +38,20 @@ async function readAcceptedEpochs({ resolved }: ClusterObservation, { connection
     return /^\d+\s*$/.test(text) ? [[host.name, Number(text)] as const] : [];
   });
   return new Map((await Promise.all(reads)).flat());
+}
+
+/** Leaves out the replicas whose end cannot be read. Kafka then deletes their active segment. */
+export async function readLogEnds(replicas: readonly ReplicaFiles[], run: Run): Promise<ReadonlyMap<ReplicaFiles, LogEnd>> {
+  const live = { ...run.connections.live, signal: run.options.signal };
+  const ends = new Map<ReplicaFiles, LogEnd>();
+  const readOnHost = async (own: readonly ReplicaFiles[]): Promise<void> => {
+    for (const replica of own) {
+      const end = await readLogEnd(replica, live).catch(() => undefined);
+      if (end !== undefined) ends.set(replica, end);
+    }
+  };
+  await Promise.all([...groupBy(replicas, ({ host }) => host).values()].map(readOnHost));
+  return ends;
 }
 
 /** Empty if no broker answers. */

@@ -1,5 +1,6 @@
-# segments-delete.sh LOG_DIR CLUSTER COMPONENT ID BASE [REPLICA KEEP]...: deletes files of a stopped broker. Needs no free space.
+# segments-delete.sh LOG_DIR CLUSTER COMPONENT ID BASE [REPLICA KEEP BYTES]...: deletes files of a stopped broker. Needs no free space.
 # KEEP is the oldest offset that stays. The newest segment always stays, unless KEEP is `nothing`, which deletes the whole replica.
+# If BYTES is not 0, KEEP is the log end offset at that size of the active segment. An empty segment then replaces it, as when Kafka rolls.
 enter_own_dir "$@"
 dir=$1
 base=$5
@@ -44,17 +45,26 @@ delete_before() {
   [ -z "$kept" ] || { echo "$1 $kept" >>"$run.trimmed"; } 2>/dev/null
 }
 
+# roll REPLICA KEEP BYTES: a segment that has grown since the plan has records that the plan did not see.
+roll() {
+  [ "$3" -gt 0 ] || return 1
+  for active in "$1"/[0-9]*.log; do :; done
+  offset=${active##*/}
+  [ "${offset%.log}" -lt "$2" ] && [ "$(stat -c %s -- "$active")" -le "$3" ] && true >"$1/$2.log"
+} 2>/dev/null
+
 result=ok
-while [ $# -ge 2 ]; do
+while [ $# -ge 3 ]; do
   [ ! -L "$1" ] || fail "$dir/$1 is a symbolic link"
   note_repair "$1"
   if [ "$2" != nothing ]; then
     delete_before "$1" "$2"
+    if roll "$1" "$2" "$3"; then delete_before "$1" "$2"; fi
   elif [ -d "$1" ]; then
     output=$(rm -rf -- "$1" 2>&1) || fail "$output"
     note_repair "$1"
     result=changed
   fi
-  shift 2
+  shift 3
 done
 answer "$result"

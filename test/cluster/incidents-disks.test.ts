@@ -53,7 +53,7 @@ const awaitFailure = ({ fams }: TestCluster, brokers: number): Promise<unknown> 
   });
 
 describeGenerations('all disks full', OPTIONS, (cluster) => {
-  const { bed, fams, kcat } = cluster;
+  const { bed, fams, generation, kcat } = cluster;
   keepsOrders(cluster);
   // All disks get the same room before the first write: what a broker misses must fit into the small reserve of these disks.
   const whileAllAreFull = async (work: () => Promise<void>): Promise<void> => {
@@ -63,7 +63,7 @@ describeGenerations('all disks full', OPTIONS, (cluster) => {
   const reserves = (): Promise<readonly string[]> =>
     Promise.all(HOSTS.map(async (host) => (await bed.user(host, ['sh', '-c', `stat -c %s ~/*/${RESERVE_FILE}`])).stdout));
 
-  it('applies a lower retention to a topic without a closed segment, and restores the reserve', async () => {
+  it('applies a lower retention to a topic without a closed segment, drops no write, and restores the reserve', async () => {
     const before = await reserves();
     expect(Number(before[0])).toBeGreaterThan(0);
     await whileAllAreFull(async () => {
@@ -72,10 +72,28 @@ describeGenerations('all disks full', OPTIONS, (cluster) => {
       const [cause] = (await fams.run('verify', '--fast')).result.checks;
       expect(`${cause?.id ?? ''} ${cause?.message ?? ''}`).toMatch(/^host\.disk .* is full.*topic clicks/);
       await fams.fail(5, 'DATA_REFUSED', 'topics', 'trim', 'clicks', '--allow', 'data-loss');
-      await fams.writeInventory(withClicks({ 'retention.ms': 1000, ...SMALL_SEGMENTS }));
-      // The flood would fill these small disks again before the final checks.
-      await fams.killAt(/Remove the temporary topic configs/, 'provision', '--yes');
     });
+    await fams.writeInventory(withClicks({ 'retention.ms': 1000, ...SMALL_SEGMENTS }));
+    // kcat retries as long as Kafka's errors are retriable, and fails if it drops a record.
+    const waiting = bed.operator(
+      [
+        'kcat',
+        '-P',
+        '-b',
+        HOSTS.map((host) => `${bed.address(host)}:9092`).join(),
+        ...generation.kcat,
+        '-t',
+        'clicks',
+        '-E',
+        '-X',
+        'acks=all',
+      ],
+      { input: `${'x'.repeat(200)}\n`.repeat(10), timeoutMs: 300_000 },
+    );
+    await fams.killAt(/Remove the temporary topic configs/, 'provision', '--yes');
+    expect((await waiting).stderr).not.toContain('Delivery failed');
+    const [[begin = NaN], [end = NaN]] = [await kcat.begins('clicks', 1), await kcat.ends('clicks', 1)];
+    expect([begin > 0, end - begin < 100]).toEqual([true, true]);
     for (const host of HOSTS) {
       expect(await freeKb(bed, host)).toBeGreaterThan(40_000);
       await bed.drain(host);
@@ -84,6 +102,7 @@ describeGenerations('all disks full', OPTIONS, (cluster) => {
     await fams.succeed('provision', '--yes');
     expect(await reserves()).toEqual(before);
     await kcat.produce('clicks', ['again']);
+    await fams.succeed('verify', '--only', 'kafka.corruption');
   });
 
   it('deletes the topic without a reserve, and resumes after a kill', async () => {

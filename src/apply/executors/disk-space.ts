@@ -31,7 +31,7 @@ const DELETION_SCRIPTS = ['placing', 'own-data-dir', 'segments-delete'];
 const deletionArgs = ({ dir, replicas }: SegmentDeletion, base: string): readonly string[] => [
   ...ownDirArgs(dir),
   base,
-  ...replicas.flatMap(({ name, keepFrom }) => [name, keepFrom ?? 'nothing']),
+  ...replicas.flatMap(({ name, keepFrom, activeBytes = 0 }) => [name, keepFrom ?? 'nothing', String(activeBytes)]),
 ];
 
 export const segmentsDeleteExecutor = sequentialExecutor<'segments-delete', ExecutorContext>(({ dir, replicas }, context) =>

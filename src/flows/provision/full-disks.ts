@@ -3,7 +3,7 @@ import { KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import { planRetentionRepair } from '../../plan/disks/retention.js';
 import { describeStuck, noSpaceRefusals } from '../../plan/disks/topic-repair.js';
 import { inProvisionOrder, placeStages } from '../../plan/provision-order.js';
-import { readDiskIncident, readKnownTopics, readRunningConfigs } from '../../run/disk-incident.js';
+import { readDiskIncident, readKnownTopics, readLogEnds, readRunningConfigs } from '../../run/disk-incident.js';
 import type { ObservationWithReadCache } from '../../run/observe.js';
 import type { ProvisionDecision } from '../../run/participants.js';
 import type { Run } from '../../run/run.js';
@@ -20,11 +20,10 @@ export async function withFullDisksRepaired(
   // A run repairs once. Its next round restores the reserves.
   const incident = run.hasChanged === true ? null : await readDiskIncident(observed, run);
   if (incident === null) return plan(observed, true);
-  const { freeing, beforeBrokers, rolling, afterBrokers, stuck, facts, consequences } = planRetentionRepair(
-    incident,
-    await readKnownTopics(observed, run),
-    await readRunningConfigs(observed, run),
-  );
+  const known = await readKnownTopics(observed, run);
+  const running = await readRunningConfigs(observed, run);
+  const ends = await readLogEnds(planRetentionRepair(incident, known, running).needEnds, run);
+  const { freeing, beforeBrokers, rolling, afterBrokers, stuck, facts, consequences } = planRetentionRepair(incident, known, running, ends);
   // While the others serve, a host that cannot start counts as down, and blocks only what needs it.
   const skipped = incident.isOutage ? [] : stuck;
   const usable = new Map([...facts].filter(([name]) => !skipped.some(({ host }) => host.name === name)));

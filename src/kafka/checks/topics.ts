@@ -18,7 +18,6 @@ import type { Topic } from '../../model/cluster.js';
 import type { ClusterMetadata, TopicState } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { describeTopicDrift, hasExtraPartitions } from '../../model/queries/topic-drift.js';
-import { kafkaGenerationOf } from '../generations.js';
 import { metadata } from '../live/sources.js';
 import { featureResourcesOf } from '../../model/feature-resources.js';
 
@@ -92,12 +91,6 @@ function judgeTopic(topic: Topic, { topics, deleting }: ClusterMetadata, resolve
 
 function judgeConfigs(topic: Topic, state: TopicState, resolved: ResolvedCluster): readonly Finding[] {
   const { name } = topic;
-  const { rejectWrites } = kafkaGenerationOf(resolved.cluster.software.kafka.version).config;
-  const blocking = Object.entries(rejectWrites).find(([key, value]) => state.config[key] === value && topic.config[key] !== value);
-  if (blocking !== undefined) {
-    const problem = `rejects writes (${blocking.join('=')}), because the repair of a full disk is running or was interrupted`;
-    return [crit(name, 1, problem, remedy`Run ${ops.provision} to finish it.`)];
-  }
   const drift = describeTopicDrift(featureResourcesOf(resolved).withOwnConfigs(topic, state.config), state);
   return drift.length === 0
     ? []

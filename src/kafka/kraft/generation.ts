@@ -23,9 +23,6 @@ const kraftConfigRules: KafkaConfigRules = {
   // Kafka 4 needs no segment size limit: its log cleaner handles segments that are larger than the dedupe buffer.
   compactedTopicDefaults: () => ({}),
   effectiveMinIsr,
-  // min.insync.replicas cannot do it, because it is capped at the replication factor.
-  // A transaction marker has 78 bytes and must fit: the coordinator does not retry one that is too large.
-  rejectWrites: { 'max.message.bytes': '78' },
   keylessRecordEffect: 'Brokers reject records without a key for a compacted topic.',
   parseNodeConfig: staticNodeConfig,
   validate: ({ hosts }) => {

@@ -159,7 +159,12 @@ export function componentsRestartedBy(action: Action): readonly ComponentName[] 
 
 export interface SegmentDeletion {
   readonly dir: Pick<DataDir, 'path' | 'record'>;
-  readonly replicas: readonly { readonly name: string; readonly keepFrom: string | null }[];
+  readonly replicas: readonly {
+    readonly name: string;
+    readonly keepFrom: string | null;
+    /** Set if `keepFrom` is the log end offset: the size of the active segment, which an empty one replaces unless it has grown. */
+    readonly activeBytes?: number;
+  }[];
 }
 
 /** A directory tree to remove, with proof that fams-ops created it. */

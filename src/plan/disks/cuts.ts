@@ -8,9 +8,14 @@ import type { DropRules } from '../consequences/drop-rules.js';
 
 export interface Cut {
   readonly replica: ReplicaFiles;
-  /** How many segments go. All of them go only with the whole topic. */
+  /** How many segments go. All of them go only with the whole topic, or with `newBase`. */
   readonly count: number;
+  /** The name of an empty segment that replaces the active one. */
+  readonly newBase?: string;
 }
+
+/** Undefined if the whole replica goes. */
+export const keptBaseOf = ({ replica, count, newBase }: Cut): string | undefined => replica.segments[count]?.base ?? newBase;
 
 export const bytesOf = (segments: readonly Segment[]): number => sumOf(segments, ({ bytes }) => bytes);
 
@@ -72,7 +77,7 @@ export const deletedOffsetsOf = (cuts: readonly Cut[]): readonly DeletedOffsets[
     .map(([partition, own]) => ({
       partition,
       first: Math.min(...own.map(({ replica }) => Number(replica.segments[0]?.base))),
-      last: Math.max(...own.map(({ replica, count }) => Number(replica.segments[count]?.base))) - 1,
+      last: Math.max(...own.map((cut) => Number(keptBaseOf(cut)))) - 1,
     }))
     .toSorted((a, b) => a.partition - b.partition);
 

@@ -14,7 +14,7 @@ import { groupBy, sumOf } from '../../util/collections.js';
 import { formatList, pluralize } from '../../util/text.js';
 import { formatDecimalBytes } from '../../util/units.js';
 import { isListening } from '../repair/damage.js';
-import { bytesFreedBy, type Cut } from './cuts.js';
+import { bytesFreedBy, keptBaseOf, type Cut } from './cuts.js';
 import { isRunning, partitionsOnFull, type AffectedBroker, type DiskIncident, type LowDisk } from './incident.js';
 import { planFirstQuorum } from './quorum-epochs.js';
 import { releaseReserve } from './reserve.js';
@@ -106,7 +106,11 @@ const deletions = (
       )} of ${topic} (${formatDecimalBytes(bytesFreedBy(own))}) in ${path}`,
       risks,
       dir: { path, record },
-      replicas: own.map(({ replica, count }) => ({ name: replicaName(replica), keepFrom: replica.segments[count]?.base ?? null })),
+      replicas: own.map((cut) => ({
+        name: replicaName(cut.replica),
+        keepFrom: keptBaseOf(cut) ?? null,
+        ...(cut.newBase !== undefined && { activeBytes: cut.replica.segments.at(-1)?.bytes ?? 0 }),
+      })),
     }));
   });
 

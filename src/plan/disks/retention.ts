@@ -1,5 +1,4 @@
 // Applies the inventory's retention to full disks. It deletes no record that Kafka would keep under that retention.
-import { kafkaGenerationOf } from '../../kafka/index.js';
 import type { Topic } from '../../model/cluster.js';
 import { featureResourcesOf } from '../../model/feature-resources.js';
 import { actionHead, type Action, type Stage } from '../../model/plan/action.js';
@@ -8,6 +7,7 @@ import { fullBelowKb, isFull } from '../../model/queries/disks.js';
 import { KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import { isDynamicConfig, type BrokerConfigs } from '../../model/queries/topic-settings.js';
 import { replicaName } from '../../model/corruption.js';
+import type { LogEnd, ReplicaFiles } from '../../model/segments.js';
 import { groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/text.js';
 import { brokerDefaultsOf } from '../consequences/broker-defaults.js';
@@ -17,16 +17,25 @@ import type { AffectedBroker, DiskIncident } from './incident.js';
 import { protectionsOf, type KnownTopics } from './protected-topics.js';
 import { cutsOn, parallelStage, planDiskRepair, type DiskRepair } from './repair.js';
 
+type LogEnds = ReadonlyMap<ReplicaFiles, LogEnd>;
+
 export interface RetentionRepair extends DiskRepair {
   /** Prepares topics for the deletions that are left to Kafka. Runs once the quorum is up, before the brokers start. */
   readonly beforeBrokers: readonly Stage[];
   /** Waits for those deletions, and undoes `beforeBrokers`. */
   readonly afterBrokers: readonly Stage[];
   readonly consequences: readonly Consequence[];
+  /** The replicas whose active segment the repair can delete itself once it knows their log end. */
+  readonly needEnds: readonly ReplicaFiles[];
 }
 
 /** @param running the configs of the brokers that answer */
-export function planRetentionRepair(incident: DiskIncident, known: KnownTopics, running: BrokerConfigs = new Map()): RetentionRepair {
+export function planRetentionRepair(
+  incident: DiskIncident,
+  known: KnownTopics,
+  running: BrokerConfigs = new Map(),
+  ends: LogEnds = new Map(),
+): RetentionRepair {
   const { resolved } = incident.observed;
   const protectionOf = protectionsOf(incident, known);
   // Only for a declared topic is it certain which configs it has after the run.
@@ -34,7 +43,7 @@ export function planRetentionRepair(incident: DiskIncident, known: KnownTopics, 
     .filter(({ name, derived }) => derived !== true && protectionOf(name) === null)
     .map((topic) => featureResourcesOf(resolved).withOwnConfigs(topic, known.get(topic.name) ?? {}));
   const shares = incident.brokers.flatMap((broker) => {
-    const expired = expiredOn(broker, topics, newDefaultsOf(broker, incident, running), incident);
+    const expired = expiredOn(broker, topics, newDefaultsOf(broker, incident, running), incident, ends);
     return broker.disks.map((disk) => {
       const all = cutsOn([disk], expired);
       const own = broker.condition === 'serving' ? [] : all.flatMap(({ replica, count }) => closedSegmentsCut(replica, count));
@@ -42,7 +51,10 @@ export function planRetentionRepair(incident: DiskIncident, known: KnownTopics, 
       // Waiting for Kafka takes minutes, and is worth it only if that frees more than there is already.
       const room = bytesFreedBy(own) + Math.max(disk.freeKb, fullBelowKb(disk)) * 1024;
       const isWorthIt = (broker.condition !== 'serving' || isFull(disk)) && bytesFreedBy(all) - bytesFreedBy(own) > room;
-      return { own, kafka: isWorthIt ? rest : [] };
+      if (!isWorthIt) return { own, kafka: [] };
+      const replaced = rest.filter(({ newBase }) => newBase !== undefined);
+      const isLeft = ({ replica }: Cut): boolean => !replaced.some((cut) => cut.replica === replica);
+      return { own: [...own.filter(isLeft), ...replaced], kafka: rest.filter(isLeft) };
     });
   });
   const cuts = shares.flatMap(({ own }) => own);
@@ -50,9 +62,12 @@ export function planRetentionRepair(incident: DiskIncident, known: KnownTopics, 
   const leftToKafka = shares
     .flatMap(({ kafka }) => kafka)
     .filter(({ replica }) => !repair.stuck.some(({ host }) => host.name === replica.host));
-  const hurried = topics.flatMap((topic) => hurry(topic, leftToKafka, incident, running));
+  const ofActiveSegments = [...leftToKafka, ...cuts.filter(({ newBase }) => newBase !== undefined)];
+  const hurried = topics.flatMap((topic) => hurry(topic, ofActiveSegments, incident, running));
   return {
     ...repair,
+    // Kafka's retention check takes minutes. After an outage the producers would fill the disk first, and rejected writes would be lost.
+    needEnds: incident.isOutage ? leftToKafka.map(({ replica }) => replica) : [],
     beforeBrokers: parallelStage(
       'disks:retention',
       'Set the retention first',
@@ -101,6 +116,7 @@ function expiredOn(
   topics: readonly Topic[],
   defaults: TopicSettings,
   { observed }: DiskIncident,
+  ends: LogEnds,
 ): readonly Cut[] {
   const host = placed.instance.host.name;
   const rules = new Map<string, DropRules>(topics.map(({ name, config }) => [name, dropRulesOf({ ...defaults, ...config })]));
@@ -108,8 +124,13 @@ function expiredOn(
     .flatMap(({ replicas }) => replicas)
     .flatMap((replica) => {
       const limits = rules.get(replica.topic);
-      const count = limits === undefined ? 0 : countExpired(replica, limits, observed.facts.get(host)?.clockMs ?? 0);
-      return count === 0 ? [] : [{ replica, count }];
+      const end = ends.get(replica);
+      // The listing lacks the timestamps of an active segment, whose time index is preallocated.
+      const segments = replica.segments.map((segment, i, { length }) =>
+        i === length - 1 ? { ...segment, newestMs: Math.max(segment.newestMs, end?.newestMs ?? 0) } : segment,
+      );
+      const count = limits === undefined ? 0 : countExpired({ ...replica, segments }, limits, observed.facts.get(host)?.clockMs ?? 0);
+      return count === 0 ? [] : [{ replica, count, ...(end !== undefined && count === segments.length && { newBase: end.base }) }];
     });
 }
 
@@ -122,12 +143,11 @@ function hurry(
   incident: DiskIncident,
   running: BrokerConfigs,
 ): readonly { readonly begin: Action; readonly end: Action }[] {
-  const { observed, isOutage, brokers } = incident;
+  const { brokers } = incident;
   const host = cuts.find(({ replica }) => replica.topic === name)?.replica.host;
   if (host === undefined) return [];
-  const { rejectWrites } = kafkaGenerationOf(observed.resolved.cluster.software.kafka.version).config;
-  // An active segment does not expire while it is written to, so the writes that are still accepted get a new one.
-  const temporary = { 'file.delete.delay.ms': '0', 'segment.ms': '10000', ...(isOutage && rejectWrites) };
+  // An active segment does not expire while it is written to, so new writes get another one.
+  const temporary = { 'file.delete.delay.ms': '0', 'segment.ms': '10000' };
   const asDeclared = (keys: readonly string[]) => ({
     partitions: null,
     set: Object.fromEntries(Object.entries(config).filter(([key]) => keys.includes(key))),
@@ -149,14 +169,6 @@ function hurry(
         key: `retention of ${name}`,
         text: `${name}: Kafka deletes all records that are past the inventory's retention`,
       },
-      ...(isOutage
-        ? [
-            {
-              kind: 'affects-clients',
-              text: `${name}: writes are rejected for up to six minutes, until Kafka has freed the space. On Kafka 4, producers do not retry them and drop the records, so pause the producers first`,
-            } as const,
-          ]
-        : []),
     ],
   };
   const end: Action = {

@@ -18,10 +18,12 @@ import { diskReserveExecutor, segmentsDeleteExecutor } from '../../../src/apply/
 import type { ExecutorContext, ExecutorResult } from '../../../src/apply/executors/executor.js';
 import { acquireHostLock, parseHolder, releaseHostLock, renewHostLock } from '../../../src/apply/lock/host-lock.js';
 import { loadRemoteScript } from '../../../src/hosts/session/scripts.js';
+import { readLogEnd } from '../../../src/kafka/live/log-end.js';
 import { parseSegments } from '../../../src/kafka/live/segments.js';
 import { actionHead } from '../../../src/model/plan/action.js';
 import { RESERVE_FILE } from '../../../src/model/queries/disks.js';
 import { parseDiskUsage } from '../../../src/verify/disk-usage.js';
+import { buildBatch, encodeContent } from '../../../src/wire/kafka-4/batch-builder.js';
 import { SHELLS, TestHost } from '../../support/fakes/test-shells.js';
 
 const record = { schemaVersion: 1, cluster: 'test', component: 'kafka', id: 1 } as const;
@@ -37,10 +39,17 @@ describe.each(SHELLS)('in %s', (shell) => {
   const fake = (name: string, body: string): void => writeFileSync(join(host.fakes, name), `#!/bin/sh\n${body}\n`, { mode: 0o755 });
   const output = async (script: string, ...args: string[]): Promise<string> =>
     (await context.session.run(script, args, { deadlineMs: 20_000, encoding: 'latin1' })).stdout;
-  const trim = async (keepFrom: string | null): Promise<string | undefined> =>
+  const trim = async (keepFrom: string | null, activeBytes = 0): Promise<string | undefined> =>
     outcomeOf(
       await segmentsDeleteExecutor.run(
-        [{ ...actionHead('h1', 'kafka', 'segments-delete'), summary: '', dir: { path, record }, replicas: [{ name: 'a-b-0', keepFrom }] }],
+        [
+          {
+            ...actionHead('h1', 'kafka', 'segments-delete'),
+            summary: '',
+            dir: { path, record },
+            replicas: [{ name: 'a-b-0', keepFrom, activeBytes }],
+          },
+        ],
         context,
       ),
     );
@@ -90,6 +99,30 @@ describe.each(SHELLS)('in %s', (shell) => {
     if (keepFrom < 10) for (const suffix of ['log', 'index']) rmSync(join(path, `a-b-0/${baseOf(0)}.${suffix}`));
     expect(await trim(baseOf(keepFrom))).toBe(keepFrom < 10 ? 'ok' : 'changed');
     expect(readdirSync(join(path, 'a-b-0'))).toEqual(kept.flatMap((offset) => [`${baseOf(offset)}.index`, `${baseOf(offset)}.log`]));
+  });
+
+  it('replaces the active segment by an empty one at the log end, unless it has grown', async () => {
+    const files = (): readonly string[] => readdirSync(join(path, 'a-b-0'));
+    await trim(baseOf(25), 2);
+    expect(files()).toEqual([`${baseOf(20)}.index`, `${baseOf(20)}.log`]);
+    expect([await trim(baseOf(25), 3), await trim(baseOf(25), 3), files()]).toEqual(['changed', 'ok', [`${baseOf(25)}.log`]]);
+  });
+
+  it('reads the log end and the newest timestamp from the last index entry on, without a torn batch', async () => {
+    const batch = (offset: number, time: number): Buffer =>
+      buildBatch([0, 1].map((i) => ({ offset: offset + i, time, content: encodeContent({ key: null, value: Buffer.from('v') }) })));
+    const [index, timeIndex] = [Buffer.alloc(800), Buffer.alloc(1200)];
+    index.writeUInt32BE(3, 0);
+    index.writeUInt32BE(100, 4);
+    timeIndex.writeBigInt64BE(9000n);
+    const log = Buffer.concat([Buffer.alloc(100), batch(22, 1000), batch(24, 2000), batch(26, 3000).subarray(0, 40)]);
+    for (const [suffix, content] of Object.entries({ index, timeindex: timeIndex, log })) write(`a-b-0/${baseOf(20)}.${suffix}`, content);
+    const segments = [{ base: baseOf(20), bytes: log.length, newestMs: 0 }];
+    const replica = { host: 'h1', logDir: path, topic: 'a-b', partition: 0, wasCompacted: false, segments };
+    const read = () => readLogEnd(replica, { session: () => context.session, signal: new AbortController().signal });
+    expect(await read()).toEqual({ base: baseOf(26), newestMs: 9000 });
+    write(`a-b-0/${baseOf(20)}.log`, log.fill(1, 165, 167));
+    await expect(read()).rejects.toThrow('is damaged');
   });
 
   it('fails if the replica is gone', async () => {

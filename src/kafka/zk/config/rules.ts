@@ -17,8 +17,6 @@ export const kafka08ConfigRules: KafkaConfigRules = {
   clusterSettings: () => ({}),
   compactedTopicDefaults: (brokers) => ({ 'segment.bytes': String(maxCompactedSegmentBytes(brokers)) }),
   effectiveMinIsr: (configured) => configured,
-  // Stops only acks=all. A low max.message.bytes would also stop the followers, and make log recovery truncate.
-  rejectWrites: { 'min.insync.replicas': '1000' },
   keylessRecordEffect: 'A single such record stops the log cleaner on every broker, for all topics.',
   parseNodeConfig: parseZkBrokerConfig,
   validate: (cluster) => {

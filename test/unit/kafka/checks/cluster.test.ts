@@ -158,10 +158,6 @@ describe('kafka.topics', () => {
     expect(brief(judge(kafkaTopics, { deleting: ['t'] }))).toEqual(['crit t']);
   });
 
-  it('is critical if a killed repair of a full disk has left the topic unwritable', () => {
-    expect(brief(found({ config: { 'min.insync.replicas': '1000' } }))).toEqual(['crit t']);
-  });
-
   it('warns of a different replication factor, and of a config that is extra or missing', () => {
     const config = found({ config: { ...clusterMetadata.topics[0]?.config, 'retention.ms': '5' } });
     expect(config.map(({ status, message }) => `${status} ${message}`)).toEqual([

@@ -1,4 +1,4 @@
-// The plans for full disks. The invariant: only a stopped broker loses files, and only the oldest closed segments of an ordinary topic.
+// The plans for full disks. The invariant: only a stopped broker loses files, and only the oldest segments of an ordinary topic.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { chooseTrimCuts } from '../../../../src/flows/topics/trim.js';
@@ -122,14 +122,38 @@ it('sets aside a file that the full disk has damaged, once there is space and be
 });
 
 describe('a lower retention', () => {
-  it('rejects writes while Kafka deletes an active segment, but only in an outage', () => {
-    const plan = (down: readonly string[]) => planRetentionRepair(incidentOf({ declared: SHORT, down }, oldSegments(1)), new Map());
-    const { beforeBrokers, afterBrokers } = plan(['n1', 'n2', 'n3']);
-    expect(actionsOf(beforeBrokers)).toMatchObject([{ change: { set: { 'retention.ms': '1000', 'min.insync.replicas': '1000' } } }]);
-    expect(actionsOf(afterBrokers).at(-1)).toMatchObject({
-      change: { unset: ['file.delete.delay.ms', 'segment.ms', 'min.insync.replicas'] },
-    });
-    expect(actionsOf(plan(['n1']).beforeBrokers)[0]?.summary).toMatch(/delay.ms=0, segment.ms=10000$/);
+  const MINUTE_AGO = NOW - 60_000;
+  const END = '7'.padStart(20, '0');
+  function planWithEnds(down: readonly string[], newestMs?: number) {
+    const incident = incidentOf({ declared: SHORT, down }, oldSegments(1));
+    const { needEnds } = planRetentionRepair(incident, new Map());
+    const ends = new Map(newestMs === undefined ? [] : needEnds.map((replica) => [replica, { base: END, newestMs }]));
+    const { freeing, beforeBrokers, afterBrokers, consequences } = planRetentionRepair(incident, new Map(), new Map(), ends);
+    return {
+      deleted: actionsOf(freeing).flatMap((action) => (action.kind === 'segments-delete' ? action.replicas : [])),
+      configs: actionsOf(beforeBrokers).flatMap((action) =>
+        action.kind === 'topic-metadata' ? Object.keys(action.change?.set ?? {}) : [],
+      ),
+      waits: actionsOf(afterBrokers).filter(({ kind }) => kind === 'segments-expire').length,
+      warning: consequences[0]?.text,
+    };
+  }
+  const ALL = ['n1', 'n2', 'n3'];
+  const configs = ['retention.ms', 'file.delete.delay.ms', 'segment.ms'];
+
+  it('replaces an expired active segment in an outage, and rejects no write', () => {
+    const { warning, ...plan } = planWithEnds(ALL, MINUTE_AGO);
+    expect(plan).toEqual({ deleted: ALL.map(() => ({ name: 't-0', keepFrom: END, activeBytes: GIB })), configs, waits: 0 });
+    expect(warning).toContain('offsets 0 to 6 of t-0');
+  });
+
+  it('leaves it to Kafka if the cluster serves, or its end is unreadable', () => {
+    expect(planWithEnds(['n1'], MINUTE_AGO)).toMatchObject({ deleted: [], configs });
+    expect(planWithEnds(ALL)).toMatchObject({ deleted: [], configs, waits: 3 });
+  });
+
+  it('keeps it if a record has a timestamp within the retention', () => {
+    expect(planWithEnds(ALL, NOW + 60_000)).toMatchObject({ deleted: [], waits: 0 });
   });
 
   it('keeps an override that the repair does not need to remove', () => {
