@@ -20,7 +20,7 @@ const records = (from: number, to: number): readonly string[] =>
 const inventory = { topics: [{ name: TOPIC, partitions: 2, config: { 'min.insync.replicas': 1 } }] };
 
 describeCluster('disaster recovery', { hosts: 3, inventory }, ({ bed, fams, kcat, kcatOn }) => {
-  const stop = (host: number): Promise<unknown> => fams.succeed('stop', 'kafka', '--limit', bed.address(host));
+  const stop = (host: number): Promise<unknown> => fams.succeed('stop', 'kafka', '--limit', bed.address(host), '--allow', 'min-isr');
 
   it('elects the most up-to-date replica when the last in-sync replica is lost', async () => {
     await kcat.produce(TOPIC, records(0, 400));

@@ -151,7 +151,7 @@ describeGenerations(
       for (const host of [leader, successor]) await shell(host, 'truncate -s 0 "$(ls kafka-logs/orders-0/*.log | sed -n 2p)"');
       const { todo } = await fams.fail(5, 'RISK_REFUSED', 'stop', ...brokerOn(leader));
       expect(todo.join()).toMatch(new RegExp(`limit ${bed.address(successor)}.*limit ${bed.address(leader)}`));
-      for (const host of [successor, leader]) await fams.succeed('stop', ...brokerOn(host));
+      for (const host of [successor, leader]) await fams.succeed('stop', ...brokerOn(host), '--allow', 'min-isr');
       for (const host of [successor, leader]) await shell(host, 'rm -r kafka-logs/orders-0');
       await fams.succeed('start');
       await expectAllRecords('orders', leader);

@@ -108,7 +108,7 @@ describeCluster('the disks of a broker', { hosts: 3, generation: KAFKA_4, invent
     const host = bed.address(HOST);
     await fams.fail(5, 'DATA_REFUSED', 'provision');
     expect((await fams.fail(5, 'DATA_REFUSED', 'replace', host)).todo.join()).toContain(`"fams-ops stop kafka --limit ${host}"`);
-    await fams.succeed('stop', 'kafka', '--limit', host);
+    await fams.succeed('stop', 'kafka', '--limit', host, '--yes');
     expect((await fams.fail(5, 'RISK_REFUSED', 'replace', host)).what).toContain('single/');
     await fams.succeedDespite(['kafka.replication', 'kafka.topic-settings'], 'replace', host, '--allow', 'data-loss');
     expect(await entriesIn(SECOND)).toHaveLength(6);

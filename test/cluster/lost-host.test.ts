@@ -73,7 +73,8 @@ describeCluster('a cluster with password authentication', { hosts: 3, inventory,
       await fams.exitWith(3, 'provision', '--without', bed.address(3));
       expect((await kcatOn(1).metadata()).topics.map(({ topic }) => topic)).toContain('later');
       await fams.fail(5, 'RISK_REFUSED', 'restart', 'kafka', '--limit', bed.address(2));
-      await fams.succeed('stop', 'kafka', '--limit', bed.address(2));
+      await fams.fail(5, 'RISK_REFUSED', 'stop', 'kafka', '--limit', bed.address(2));
+      await fams.succeed('stop', 'kafka', '--limit', bed.address(2), '--yes');
       const started = await fams.run('start');
       expect([started.code, started.result.unreachable], describeRun(started)).toEqual([3, [bed.address(3)]]);
       await fams.succeed('unlock');
@@ -89,7 +90,7 @@ describeCluster('a cluster with password authentication', { hosts: 3, inventory,
     });
 
     it('is listed as missing by diag, as is a stopped service', async () => {
-      await fams.succeed('stop', 'kafka', '--limit', bed.address(2));
+      await fams.succeed('stop', 'kafka', '--limit', bed.address(2), '--yes');
       const { said: outcome, read } = await diagnose('broken');
       const { missing } = outcome.result;
       expect(missing.map(({ host, what }) => `${String(host)} ${what}`).toSorted()).toEqual([

@@ -31,7 +31,7 @@ describeCluster('a single broker', { hosts: 1 }, ({ bed, fams, faults, kcat }) =
   });
 
   it('reports that it is waiting for ZooKeeper, and recovers when ZooKeeper is back', async () => {
-    await fams.run('stop', 'zookeeper');
+    await fams.run('stop', 'zookeeper', '--yes');
     await faults.signal(1, 'kafka', 'KILL');
     await expect
       .poll(async () => (await kafka())?.reason, { timeout: RECOVERY_MS })

@@ -65,7 +65,7 @@ function stopRisksOf(
   const isDrained = (host: string): boolean => {
     const { address } = resolved.cluster.hosts.find(({ name }) => name === host) ?? {};
     const own = metadata.ok ? metadata.value.brokers.filter((broker) => broker.host === address) : [];
-    return metadata.ok && own.length > 0 && !own.some(({ id }) => assignedBrokerIds(metadata.value).has(id));
+    return metadata.ok && own.length > 0 && !own.some(({ id }) => assignedBrokerIds(metadata.value).includes(id));
   };
   return Promise.all(
     stops.map(async (action) => {

@@ -18,7 +18,7 @@ export const HOST = 3;
 export const HOST_ADDRESS = `192.168.1.${HOST}`;
 
 export const stop = (scene: FaultContext, component: Component, host = HOST): Promise<unknown> =>
-  scene.fams.succeed('stop', component, '--limit', scene.bed.address(host));
+  scene.fams.succeed('stop', component, '--limit', scene.bed.address(host), '--yes');
 
 /** Runs the first host command of a remedy on the host that the remedy names, in the way that `Next:` suggests. */
 export async function runHostCommand({ fams }: FaultContext, { commands }: Remedy): Promise<void> {
