@@ -4,7 +4,7 @@ import { describeGenerations, type ClusterOptions } from '../support/bed/cluster
 import { hostsWith, STREAMING_ROLES } from '../support/bed/inventory.js';
 import { midnightIn, verifyDocuments, type DaySummary } from '../support/runner/midnight.js';
 import type { RankingDocument } from '../support/clients/recount.js';
-import { LIST, type StreamingGeneration } from '../support/bed/streaming-generations.js';
+import { KAFKA_4, LIST, TOPIC, type StreamingGeneration } from '../support/bed/streaming-generations.js';
 import { waitUntil } from '../support/runner/wait-until.js';
 
 /** The article's producer sends 0 to 50 records every 5 s, or 17,280 times a day. At 7 ms, a day takes two minutes. */
@@ -59,9 +59,12 @@ describeGenerations('midnight', options, ({ bed, generation, fams, faults, strea
     throw new Error(`midnight came too soon, ${LEADS_S.join(', ')} s after the start`);
   }
 
-  const days = async (since: number): Promise<readonly DaySummary[]> => {
+  const days = async (since: number, firstDay: string, midnight: number): Promise<readonly DaySummary[]> => {
     const published = (await documents()).filter(({ epoch }) => epoch >= since);
-    const summaries = verifyDocuments(published, await stream.log());
+    const timestamps = generation === KAFKA_4 ? await stream.kcat.log(TOPIC, 3, '%T') : [];
+    const isLate = (day: string, partition: number, offset: number): boolean =>
+      day > firstDay && Number(timestamps[partition]?.[offset]) < midnight;
+    const summaries = verifyDocuments(published, await stream.log(), isLate);
     stream.told.push(
       ...summaries.map((one) => `  ${one.day}: ${one.documents} documents, last ${one.records} records of ${JSON.stringify(one.offsets)}`),
     );
@@ -80,7 +83,7 @@ describeGenerations('midnight', options, ({ bed, generation, fams, faults, strea
   }
 
   it('rolls over to the next day after a full day of load', TEST_OPTIONS, async () => {
-    const { day, epoch } = await launchBeforeMidnight();
+    const { at, day, epoch } = await launchBeforeMidnight();
     stream.told.push(`no faults, from ${day}:`);
     await waitUntil('a full day of load', 300_000, async () => {
       const sent = await recordCount();
@@ -90,10 +93,10 @@ describeGenerations('midnight', options, ({ bed, generation, fams, faults, strea
       'a non-empty hot list for the next day',
       (one) => (one.day > day && one.records > 0) || `${one.day}, ${one.records}`,
     );
-    expectContiguous(await days(epoch));
+    expectContiguous(await days(epoch, day, at));
   });
 
-  it('counts the backlog for the new day if the driver was down at midnight', TEST_OPTIONS, async () => {
+  it('counts the backlog if the driver was down at midnight, on Kafka 4 by its timestamps', TEST_OPTIONS, async () => {
     const { at, day, epoch } = await launchBeforeMidnight();
     stream.told.push(`driver down at midnight, from ${day}:`);
     await waitUntil('the moment before midnight', 400_000, () => Promise.resolve(Date.now() > at - 4000 || `${at - Date.now()} ms to go`));
@@ -108,7 +111,7 @@ describeGenerations('midnight', options, ({ bed, generation, fams, faults, strea
       (one) => (one.day > day && one.records > 0) || `${one.day}, ${one.records}`,
     );
     expect(next.epoch).toBeGreaterThan(epoch);
-    const summaries = await days(epoch);
+    const summaries = await days(epoch, day, at);
     expectContiguous(summaries);
     // The last published hot list may be one batch behind the last commit.
     for (const [partition, { next: end }] of Object.entries(counted)) expect(next.offsets[partition]?.from).toBeGreaterThanOrEqual(end);

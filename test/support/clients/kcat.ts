@@ -92,14 +92,14 @@ export class Kcat {
    * All current records, indexed by partition and offset; deleted records leave gaps. Reads a fixed count, because a consumer never reaches
    * the end while a producer is running.
    */
-  async log(topic: string, partitions: number): Promise<readonly (readonly string[])[]> {
+  async log(topic: string, partitions: number, field = '%s'): Promise<readonly (readonly string[])[]> {
     const [begins, ends] = [await this.begins(topic, partitions), await this.ends(topic, partitions)];
     const read = async (partition: number): Promise<readonly string[]> => {
       const [begin, end] = [begins[partition] ?? 0, ends[partition] ?? 0];
       const records: string[] = [];
       if (end <= begin) return records;
       const place = ['-p', String(partition), '-o', String(begin), '-c', String(end - begin)];
-      for (const line of (await this.ask(['-C', '-t', topic, ...place, '-q', '-f', '%o %s\n'])).split('\n')) {
+      for (const line of (await this.ask(['-C', '-t', topic, ...place, '-q', '-f', `%o ${field}\n`])).split('\n')) {
         const [, offset, text] = /^(\d+) (.*)$/s.exec(line) ?? [];
         if (offset !== undefined && text !== undefined) records[Number(offset)] = text;
       }

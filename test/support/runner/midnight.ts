@@ -23,9 +23,14 @@ export interface DaySummary {
 /**
  * Recounts every document from the records in its offset ranges. Documents are processed in publication order, so each record is added
  * once; a document whose offsets go back is recounted from the start.
+ * @param isLate whether a record is from before that day
  * @throws Error for the first document that does not match
  */
-export function verifyDocuments(documents: readonly RankingDocument[], log: readonly (readonly string[])[]): readonly DaySummary[] {
+export function verifyDocuments(
+  documents: readonly RankingDocument[],
+  log: readonly (readonly string[])[],
+  isLate: (day: string, partition: number, offset: number) => boolean = () => false,
+): readonly DaySummary[] {
   const days: DaySummary[] = [];
   let counted = new Recount();
   let at: Record<string, number> = {};
@@ -42,7 +47,7 @@ export function verifyDocuments(documents: readonly RankingDocument[], log: read
       for (let offset = at[partition] ?? 0; offset < next; offset++) {
         const line = log[Number(partition)]?.[offset];
         if (line === undefined) throw new Error(`${partition}/${offset} is not in the topic, and ${document.batchTime} counts it`);
-        counted.add(line);
+        if (!isLate(document.day, Number(partition), offset)) counted.add(line);
       }
       at[partition] = next;
     }

@@ -25,14 +25,17 @@ public final class RecordReader {
 
   /**
    * @param line null for a record without a value
-   * @param timestampMs of the Kafka record, or {@link PageView#NO_TIME}. It is the time of a JSON event or a log line that has none.
+   * @param timestampMs of the Kafka record, or {@link PageView#NO_TIME}. It is the time of a record that names none itself.
    */
   public PageView read(byte[] line, long timestampMs) {
     request = null;
     if (line == null || line.length > MAX_LINE_BYTES) return MALFORMED;
     // Other formats come first: a visitor can end a log line with what the article's format takes for clicks.
     PageView view = rules.readsPublicInput() ? readLogOrEvent(line, timestampMs, true) : null;
-    if (view == null && rules.readsArticle) view = rules == Rules.DEFAULT ? PageView.parse(line, names) : filtered(PageView.parse(line, names));
+    if (view == null && rules.readsArticle) {
+      view = PageView.parse(line, names, timestampMs);
+      if (rules != Rules.DEFAULT) view = filtered(view);
+    }
     return view == null ? MALFORMED : view;
   }
 

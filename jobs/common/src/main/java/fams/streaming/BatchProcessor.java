@@ -125,20 +125,27 @@ final class BatchProcessor {
     DaySummary before = totals.position();
     Map<Integer, Long> next = nextOffsets(ranges, before.next);
     String day = dayOf(batchTime, settings.zone, before.day);
-    boolean newDay = !day.equals(before.day);
-    boolean changed = newDay || !next.equals(before.next);
+    boolean changed = !day.equals(before.day) || !next.equals(before.next);
     long evictionsBefore = totals.evictions();
     if (changed) {
       List<Sums> sums = aggregate(aggregator, before, next, day);
+      // After a pause, a batch from before midnight has the records since. They would be lost as records of the future.
+      long nowMs = System.currentTimeMillis();
+      String today = dayOf(nowMs, settings.zone, day);
+      if (!today.equals(day) && sums.stream().anyMatch(Sums::hasFutureRecords)) {
+        day = today;
+        sums = aggregate(aggregator, before, next, day);
+      }
       status.recordsRead(sums);
       // If add() fails halfway, stop() must not commit the totals.
       dirty = false;
-      totals.add(batchTime, day, next, sums);
+      // Totals.moveTo() takes a batch time before the day for a change of the zone.
+      totals.add(day.equals(dayOf(batchTime, settings.zone, "")) ? batchTime : nowMs, day, next, sums);
       dirty = true;
       schedule.batchProcessed(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs));
     }
     // A new day is committed even without records, or the hot list would keep showing yesterday.
-    boolean snapshotDue = newDay || store.requiresSnapshot() || changed && schedule.isDue();
+    boolean snapshotDue = !day.equals(before.day) || store.requiresSnapshot() || changed && schedule.isDue();
     // A replay would evict other pages, and so change a published ranking.
     snapshotDue |= totals.evictions() > evictionsBefore;
     Ranking ranking = lists.rankingOf(totals);
@@ -183,11 +190,11 @@ final class BatchProcessor {
 
   private List<Sums> aggregate(Aggregator aggregator, DaySummary before, Map<Integer, Long> next, String day) throws Exception {
     if (next.equals(before.next)) return Collections.emptyList();
-    Counting counting = settings.rules == Rules.DEFAULT ? null : new Counting(settings.rules, settings.weights, next.size(), day, before.day);
+    Counting counting = new Counting(settings.rules, settings.zone, settings.weights, next.size(), day, before.day);
     return Retry.withTimeout(RETRY_TIMEOUT_MS, this::reportRetry, () -> {
       if (stopping) throw new InterruptedException("the calculator is stopping");
       List<Sums> sums = aggregator.aggregate(before.next, next, counting);
-      if (counting == null || sums.stream().allMatch(one -> one.knows(settings.rules))) return sums;
+      if (settings.rules == Rules.DEFAULT || sums.stream().allMatch(one -> one.knows(settings.rules))) return sums;
       throw new IllegalStateException("a Spark worker has an older release of fams-ops, which ignores the rules: run \"fams-ops launch\"");
     });
   }

@@ -5,8 +5,9 @@ import fams.records.Rules;
 import fams.records.Skip;
 import java.io.Serializable;
 import java.time.LocalDate;
+import java.time.ZoneId;
 
-/** How the executors count one batch. Null stands for the article's format without rules, which an executor of 0.8.0 counts too. */
+/** How the executors count one batch. */
 final class Counting implements Serializable {
   private static final long serialVersionUID = 1L;
   /** The sums of all partitions meet in the driver's heap, so more partitions than this share the page limit. */
@@ -21,15 +22,18 @@ final class Counting implements Serializable {
   /** The start of the previous day while its totals are still open, and otherwise startMs. */
   final long previousStartMs;
 
-  /** @param openDay the day of the totals before this batch; may be empty */
-  Counting(Rules rules, Weights weights, int partitions, String day, String openDay) {
-    LocalDate date = LocalDate.parse(day);
+  /**
+   * @param zone of the day; {@link Rules#DEFAULT} does not carry it
+   * @param day empty for totals that have no day yet, which take records of any time
+   * @param openDay the day of the totals before this batch; may be empty
+   */
+  Counting(Rules rules, ZoneId zone, Weights weights, int partitions, String day, String openDay) {
     this.rules = rules.json;
     this.weights = weights;
     limitShare = Math.min(1, (double) PARTITIONS_WITH_FULL_LIMIT / partitions);
-    startMs = startOf(date, rules);
-    endMs = startOf(date.plusDays(1), rules);
-    previousStartMs = follows(day, openDay) ? startOf(date.minusDays(1), rules) : startMs;
+    startMs = day.isEmpty() ? Long.MIN_VALUE : startOf(day, 0, zone);
+    endMs = day.isEmpty() ? Long.MAX_VALUE : startOf(day, 1, zone);
+    previousStartMs = !day.isEmpty() && follows(day, openDay) ? startOf(day, -1, zone) : startMs;
   }
 
   /** Returns null if a record of this time counts for the day. */
@@ -45,7 +49,7 @@ final class Counting implements Serializable {
     return LocalDate.parse(day).minusDays(1).toString().equals(previousDay);
   }
 
-  private static long startOf(LocalDate date, Rules rules) {
-    return date.atStartOfDay(rules.zone).toInstant().toEpochMilli();
+  private static long startOf(String day, int daysLater, ZoneId zone) {
+    return LocalDate.parse(day).plusDays(daysLater).atStartOfDay(zone).toInstant().toEpochMilli();
   }
 }

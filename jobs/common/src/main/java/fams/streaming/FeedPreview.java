@@ -38,7 +38,7 @@ final class FeedPreview {
 
   private void beginDay() {
     day = LocalDate.now(rules.zone).toString();
-    today = new Counting(rules, byClicks, 1, day, day);
+    today = new Counting(rules, rules.zone, byClicks, 1, day, day);
   }
 
   /** @param request null unless the line is from an access log */

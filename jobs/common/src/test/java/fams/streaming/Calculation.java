@@ -49,7 +49,7 @@ final class Calculation {
 
   List<Sums> batch(List<String> lines) {
     String date = "2015-04-" + (17 + day);
-    Sums sums = new Sums(new Counting(lists.rules, lists.weights, 1, date, totals.position().day));
+    Sums sums = new Sums(new Counting(lists.rules, lists.rules.zone, lists.weights, 1, date, totals.position().day));
     for (String line : lines) sums.add(Records.bytes(line));
     List<Sums> received = Collections.singletonList(SerializationUtils.clone(sums));
     totals.add(clockMs, date, SnapshotTest.offsets(totals.position().next.get(0) + lines.size()), received);

@@ -34,7 +34,7 @@ public class SiteTotalsTest {
   }
 
   private Sums sums(int day) {
-    return new Sums(new Counting(Records.rules(""), WEIGHTS, 1, date(day), totals.position().day));
+    return new Sums(new Counting(Records.rules(""), ZoneId.of("UTC"), WEIGHTS, 1, date(day), totals.position().day));
   }
 
   private void add(int day, Sums sums) {

@@ -9,6 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +40,47 @@ public class BatchProcessorTest {
     Sums sums = new Sums(counting);
     for (long at = from.get(0); at < next.get(0); at += 2) sums.add("page1|1|1|1".getBytes(StandardCharsets.UTF_8));
     return List.of(sums);
+  }
+
+  /** Processes one view with each of these timestamps. */
+  private static void process(BatchProcessor processor, long from, long batchTime, List<Long> timestamps) {
+    processor.process(List.of(new PartitionRange(0, from, from + timestamps.size())), batchTime, (first, next, counting) -> {
+      Sums sums = new Sums(counting);
+      for (long timestamp : timestamps) sums.add("page1|1|1|1".getBytes(StandardCharsets.UTF_8), timestamp);
+      return List.of(sums);
+    });
+  }
+
+  private BatchProcessor newProcessor(String... more) throws Exception {
+    SnapshotStore store = topics.store(MockTopics.settings());
+    store.takeOver();
+    return processor(store, Snapshot.empty(1, Map.of(0, 0L)), more);
+  }
+
+  private String committedDay() throws Exception {
+    Snapshot snapshot = topics.store(MockTopics.settings()).takeOver();
+    return snapshot.day + " " + snapshot.records + " " + snapshot.details.skipped;
+  }
+
+  @Test
+  public void aViewCountsForTheDayOfItsTimestampInTheZone() throws Exception {
+    long midnight = Instant.parse("2015-04-17T16:00:00Z").toEpochMilli();
+    BatchProcessor processor = newProcessor("zone=+08:00");
+    process(processor, 0, NOON, List.of(NOON));
+    process(processor, 1, midnight + 5000, List.of(NOON - DAY_MS, NOON, midnight - 1, midnight));
+    assertEquals("2015-04-18 1 {late=1}", committedDay());
+  }
+
+  @Test
+  public void aBatchThatWasHeldUpOverMidnightLosesNoViewOfTheNewDay() throws Exception {
+    ZoneOffset zone = ZoneOffset.ofHours(12 - LocalTime.now(ZoneOffset.UTC).getHour());
+    long now = System.currentTimeMillis();
+    BatchProcessor processor = newProcessor("zone=" + zone);
+    process(processor, 0, now - DAY_MS, List.of(now - DAY_MS));
+    process(processor, 1, now - DAY_MS + 2000, List.of(now - DAY_MS, now, now));
+    SnapshotStore second = topics.store(MockTopics.settings());
+    process(processor(second, second.takeOver(), "zone=" + zone), 4, now, List.of(now));
+    assertEquals(LocalDate.now(zone) + " 3 {}", committedDay());
   }
 
   @Test
