@@ -71,6 +71,12 @@ function checkHotListRules({ cluster: { streaming, hosts }, problems }: Inventor
     );
   if (calculator.rules === undefined) return;
   const { formats, include, parameters, scriptParameters = parameters } = calculator.rules;
+  if (calculator.publish !== undefined && calculator.publish.site === undefined && formats.includes('access-log') && include.length === 0)
+    problems.error(
+      ['streaming', 'calculator', 'publish'],
+      'would make every path of the access log public, also those behind a login',
+      "Set publish.site to the site's address, or list the public pages in pages.include, such as [/posts/*].",
+    );
   const sendsSamples = producer.messages[1] > 0 && hosts.some(({ roles }) => roles.includes('producer'));
   if (sendsSamples && producer.topic === calculator.topic && !formats.includes('article'))
     problems.warning(

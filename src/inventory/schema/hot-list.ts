@@ -90,6 +90,6 @@ export const hotListFields = {
         "The site's origin. The calculator reads the leading pages there, and publishes only public ones, with their titles.",
       ).optional(),
     })
-    .meta({ description: 'Serves the hot list over HTTP. Off by default.' })
+    .meta({ description: 'Serves the hot list over HTTP. Off by default. For an access log, it needs site or pages.include.' })
     .optional(),
 };

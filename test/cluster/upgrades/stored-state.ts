@@ -23,7 +23,13 @@ const options = (generation: StreamingGeneration): ClusterOptions => ({
     topics: [TOPIC, 'orders', 'totals'].map((name) => ({ name, partitions: name === 'totals' ? 1 : 3 })),
     streaming: {
       producer: { samples: false },
-      calculator: { formats: ['access-log'], publish: { port: 8091 }, cores: 1, zone: midnightIn(12 * 3600).zone },
+      calculator: {
+        formats: ['access-log'],
+        pages: { include: ['/posts/*'] },
+        publish: { port: 8091 },
+        cores: 1,
+        zone: midnightIn(12 * 3600).zone,
+      },
     },
     ...(generation === KAFKA_4 && {
       access: 'closed',

@@ -27,7 +27,7 @@ const tests: Scenario['tests'] = ({ fams, faults, stream }, upgrade) => {
     await fams.writeInventory({
       streaming: {
         producer: { samples: false },
-        calculator: { formats: ['article', 'access-log', 'json'], publish: { port: 8091 }, zone },
+        calculator: { formats: ['article', 'access-log', 'json'], pages: { include: ['*'] }, publish: { port: 8091 }, zone },
       },
     });
     await fams.succeedDespite(LATE_BATCHES, 'launch');

@@ -4,6 +4,7 @@ import type { FactsByHost } from '../../../model/facts.js';
 import { placedInstancesOf } from '../../../model/queries/instances.js';
 import { HOT_LIST_JOB, PRODUCER_JOB } from '../../../model/queries/jobs.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
+import { changedStartupFiles } from '../../../service-files/restart.js';
 import { CALCULATOR_CONFIG_FILE } from '../calculator/spec.js';
 import { PRODUCER_CONFIG_FILE } from '../producer/spec.js';
 
@@ -13,6 +14,8 @@ const NOTES = {
   zone: "Today's totals go on in the new zone, unless its date is later: then a new day begins",
   weights: "The new weights apply to today's earlier records too",
   samples: 'The samples that were counted today stay in the hot list until midnight. To remove them now, run "fams-ops hot reset"',
+  audience:
+    'If the site has visitors with public addresses, the published list has only pages that one of them has read today. To apply that to what a release before 0.11.0 has counted, run "fams-ops hot reset --recount"',
 };
 
 const differencesOf =
@@ -29,6 +32,16 @@ const differencesOf =
 export const hasUnlaunchedRules = (resolved: ResolvedCluster, facts: FactsByHost): boolean =>
   differencesOf(resolved, facts)(HOT_LIST_JOB, CALCULATOR_CONFIG_FILE, /^rules\.sha256=.*/gm);
 
+function updatesPublishedLog(resolved: ResolvedCluster, facts: FactsByHost): boolean {
+  const { publish, rules } = resolved.cluster.streaming.calculator;
+  if (publish === undefined || rules?.formats.includes('access-log') !== true) return false;
+  return placedInstancesOf(resolved, HOT_LIST_JOB).some(
+    (placed) =>
+      (facts.get(placed.instance.host.name)?.services[HOT_LIST_JOB]?.state ?? 'absent') !== 'absent' &&
+      changedStartupFiles(placed, facts).length > 0,
+  );
+}
+
 export function hotListChangeNotes(resolved: ResolvedCluster, facts: FactsByHost): readonly string[] {
   const differs = differencesOf(resolved, facts);
   const stopsSamples = resolved.cluster.streaming.producer.messages[1] === 0;
@@ -37,5 +50,6 @@ export function hotListChangeNotes(resolved: ResolvedCluster, facts: FactsByHost
     ...(differs(HOT_LIST_JOB, CALCULATOR_CONFIG_FILE, /^zone=.*/gm) ? [NOTES.zone] : []),
     ...(differs(HOT_LIST_JOB, CALCULATOR_CONFIG_FILE, /^weights\..*/gm) ? [NOTES.weights] : []),
     ...(stopsSamples && differs(PRODUCER_JOB, PRODUCER_CONFIG_FILE, /^messages\.max=.*/gm) ? [NOTES.samples] : []),
+    ...(updatesPublishedLog(resolved, facts) ? [NOTES.audience] : []),
   ];
 }

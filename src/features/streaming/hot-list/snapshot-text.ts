@@ -53,8 +53,9 @@ export interface Reset {
 }
 
 /**
- * A snapshot without totals, at the end of the topic or at the day's first records. It keeps the previous day's list, the site's titles and the day's first
- * offsets, so that a recount can undo a reset to zero. If those offsets do not fit the topic, all its records count as the day's.
+ * A snapshot without totals, at the end of the topic or at the day's first records. It keeps the previous day's list, the site's
+ * titles, whether it has outside visitors, and the day's first offsets, so that a recount can undo a reset to zero.
+ * If those offsets do not fit the topic, all its records count as the day's.
  */
 export function resetSnapshotOf({ snapshot, epoch, bounds, recounts, now }: Reset): Buffer {
   const { day, lines, ranges } = readableContentOf(snapshot, now);
@@ -67,7 +68,7 @@ export function resetSnapshotOf({ snapshot, epoch, bounds, recounts, now }: Rese
     const start = Math.max(first, fits ? (known ?? 0) : 0);
     return recounts ? [`O ${partition} ${start} ${start}`] : [`O ${partition} ${end} ${end}`, `D ${partition} ${start}`];
   });
-  const kept = lines.filter((line) => /^[YT] /.test(line));
+  const kept = lines.filter((line) => /^[YTX] /.test(line));
   return gzipSync(Buffer.from([`${MAGIC} ${epoch} ${now} 0 ${day}`, ...offsetLines, ...kept, 'END', ''].join('\n'), 'latin1'));
 }
 

@@ -26,6 +26,11 @@ it("recounts from the day's first records that the topic has, and keeps the prev
   ]);
 });
 
+it('remembers that the site has outside visitors, so that its private pages stay out of the list', () => {
+  const snapshot = gzipSync('fams-popularity-3 4 1 0 2027-01-01\nO 0 10 30\nP 3 3 0 0 /a\nA OUTSIDE\nX 1\nEND\n');
+  expect(linesOf(reset({ snapshot })).filter((line) => /^[AX] /.test(line))).toEqual(['X 1']);
+});
+
 it('resets to zero at the end of the topic, which a recount undoes', () => {
   const zero = reset({ recounts: false });
   expect(linesOf(zero).filter((line) => line.startsWith('O '))).toEqual(['O 0 35 35', 'O 1 40 40', 'O 2 7 7']);

@@ -64,6 +64,8 @@ describe('the inventory', () => {
     [{ formats: ['access-log'], logFormat: '%t %r %s', count: 'visitors' }, /no client address/],
     [{ pages: { hosts: ['https://example.com'] } }, /not a host name/],
     [{ top: 51, publish: { port: 8091, site: 'https://example.com' } }, /at most 50/],
+    [{ formats: ['access-log'], publish: { port: 8091 } }, /every path of the access log public/],
+    [{ formats: ['json', 'access-log'], pages: { include: [], exclude: ['/a'] }, publish: { port: 8091 } }, /every path/],
     [{ publish: { port: 80 } }, /only by root/],
     [{ pages: { parameters: ['t=7'] } }, /not the name of a query parameter/],
     [{ publish: { port: 8091, origins: ['*'] } }, /not an origin/],
@@ -78,6 +80,13 @@ describe('the inventory', () => {
     expect(warnings({})).toContain('samples count as malformed');
     expect(warnings({ samples: false })).not.toContain('samples');
   });
+
+  it.each([{ publish: { port: 8091, site: 'https://example.com' } }, { publish: { port: 8091 }, pages: { include: ['/posts/*'] } }])(
+    'publishes an access log with %j',
+    (calculator) => {
+      expect(parse({ formats: ['access-log'], ...calculator }).warnings).toEqual([]);
+    },
+  );
 
   it('writes an origin as browsers send it, and opens the port to the clients', () => {
     const resolved = resolve({ publish: { port: 8091, origins: ['https://WWW.example.com:443/'] } });

@@ -1,5 +1,6 @@
 package fams.records;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** Finds the client's address in the fields of an access log. */
@@ -8,6 +9,7 @@ final class Addresses {
   private static final int MAX_WORDS = 8;
   /** In the common format, the identity and the user follow the client. */
   private static final int CLIENT_WORD = 3;
+  private static final byte[] IPV4_MAPPED = "::ffff:".getBytes(StandardCharsets.US_ASCII);
 
   private Addresses() {}
 
@@ -36,6 +38,22 @@ final class Addresses {
     while (end < to && !isBlank(line[end])) end++;
     request.address = clientIn(line, client, end);
     if (client > 1 && line[client - 2] != ':' && line[client - 2] != '-') request.host = Arrays.copyOfRange(line, wordStart(line, client - 1), client - 1);
+  }
+
+  /** Whether it is an IP address that is routed on the internet. InetAddress is slower, and looks up whatever is not a literal. */
+  static boolean isPublic(byte[] address) {
+    if (!isIpAddress(address, 0, address.length)) return false;
+    int colon = UrlText.indexOf(address, 0, address.length, ':');
+    // Global unicast is 2000::/3.
+    if (colon == 4 && (address[0] == '2' || address[0] == '3')) return true;
+    int start = colon == address.length ? 0 : LogTemplate.startsWith(address, 0, address.length, IPV4_MAPPED) ? IPV4_MAPPED.length : address.length;
+    int dot = UrlText.indexOf(address, start, address.length, '.');
+    if (dot == address.length) return false;
+    long first = NumberParser.parseLong(address, start, dot);
+    long second = NumberParser.parseLong(address, dot + 1, UrlText.indexOf(address, dot + 1, address.length, '.'));
+    boolean isPrivate = first == 10 || first == 172 && second >> 4 == 1 || first == 192 && second == 168;
+    boolean isLocal = first == 127 || first == 169 && second == 254 || first == 100 && second >> 6 == 1;
+    return first > 0 && first < 224 && !isPrivate && !isLocal;
   }
 
   private static int wordStart(byte[] line, int end) {

@@ -39,6 +39,11 @@ public final class Request {
     return address.length > 0;
   }
 
+  /** False for a private address, and if the log shows a host name or no address. */
+  public boolean isFromOutside() {
+    return Addresses.isPublic(address);
+  }
+
   /** 0 without an address. */
   public int addressHash() {
     return hasAddress() ? MurmurHash.hash(address, address.length, 0) | 1 : 0;

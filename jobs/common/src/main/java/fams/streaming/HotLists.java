@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Makes the lists of a batch from the totals, and tells the site's reader which pages they need. It never waits for the site. */
@@ -25,11 +26,11 @@ final class HotLists {
 
   /** How many leading pages the totals must track. */
   int depth() {
-    return site == null ? top : Selection.candidatesFor(top);
+    return site == null && !rules.readsAccessLog ? top : Selection.candidatesFor(top);
   }
 
-  FinalList finalList(String day, List<TopPages.Ranked> leading) {
-    return new FinalList(day, site == null ? leading : select(leading).eligible);
+  FinalList finalList(String day, List<TopPages.Ranked> leading, Predicate<TopPages.Ranked> isPrivate) {
+    return new FinalList(day, site == null ? head(leading, isPrivate) : select(leading, isPrivate).eligible);
   }
 
   List<String> savedPages() {
@@ -41,12 +42,16 @@ final class HotLists {
     FinalList previous = totals.previousList();
     List<TopPages.Ranked> earlier = previous == null ? new ArrayList<>() : new ArrayList<>(previous.top);
     earlier.removeIf(ranked -> rules.pages.hides(ranked.page));
-    if (site == null) return new Ranking(totals.position(), leading, null, previous == null ? null : new FinalList(previous.day, head(earlier)));
-    Selection today = select(leading);
-    Selection before = select(earlier);
+    List<TopPages.Ranked> all = head(leading, ranked -> false);
+    if (site == null) {
+      FinalList previousList = previous == null ? null : new FinalList(previous.day, head(earlier, totals::isPrivate));
+      return new Ranking(totals.position(), all, head(leading, totals::isPrivate), null, previousList);
+    }
+    Selection today = select(leading, totals::isPrivate);
+    Selection before = select(earlier, totals::isPrivate);
     boolean marksRequests = rules.readsAccessLog && totals.arrival.mayLackUserAgents();
     site.want(both(today.listedPages, before.listedPages), both(today.examinedPages, before.examinedPages), marksRequests);
-    return new Ranking(totals.position(), head(leading), today, previous == null ? null : new FinalList(previous.day, before.entries));
+    return new Ranking(totals.position(), all, today.entries, today, previous == null ? null : new FinalList(previous.day, before.entries));
   }
 
   /** For the state file; null without a site. */
@@ -60,12 +65,12 @@ final class HotLists {
     return json.put("leftOut", today.leftOut.values().stream().collect(Collectors.groupingBy(reason -> reason.split(" /|:\\s", 2)[0], Collectors.counting()))).toString();
   }
 
-  private Selection select(List<TopPages.Ranked> leading) {
-    return new Selection(leading, site, rules.pages, weights, top);
+  private Selection select(List<TopPages.Ranked> leading, Predicate<TopPages.Ranked> isPrivate) {
+    return new Selection(leading, isPrivate, site, rules.pages, weights, top);
   }
 
-  private List<TopPages.Ranked> head(List<TopPages.Ranked> pages) {
-    return pages.subList(0, Math.min(top, pages.size()));
+  private List<TopPages.Ranked> head(List<TopPages.Ranked> pages, Predicate<TopPages.Ranked> isLeftOut) {
+    return pages.stream().filter(isLeftOut.negate()).limit(top).collect(Collectors.toList());
   }
 
   private static List<String> both(List<String> first, List<String> second) {

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** The public list that a day's leading pages give. Invariant: it has only pages that the site has shown to be public, each once. */
 final class Selection {
@@ -31,10 +32,14 @@ final class Selection {
     return DEPTH * top + MAX_LEFT_OUT;
   }
 
-  Selection(List<TopPages.Ranked> leading, Site site, Pages rules, Weights weights, int top) {
+  Selection(List<TopPages.Ranked> leading, Predicate<TopPages.Ranked> isPrivate, Site site, Pages rules, Weights weights, int top) {
     Map<String, TopPages.Ranked> byCanonical = new HashMap<>();
     Map<String, SitePage> publicPages = new HashMap<>();
     for (TopPages.Ranked ranked : leading) {
+      if (isPrivate.test(ranked)) {
+        if (byCanonical.size() < top) leftOut.put(ranked.page, "no outside visitor has read it");
+        continue;
+      }
       SitePage page = site.pageAt(ranked.page);
       boolean mayBeAlias = page != null ? byCanonical.containsKey(page.canonical) : byCanonical.keySet().stream().anyMatch(ranked.page::startsWith);
       if (byCanonical.size() + eligible.size() >= DEPTH * top && !mayBeAlias) continue;

@@ -26,15 +26,18 @@ import java.util.zip.GZIPOutputStream;
  * O PARTITION FROM NEXT
  * P RECORDS CLICKS STAY LIKES PAGE
  * V VISITORS
+ * A AUDIENCE
  * S RECORDS REASON
  * D PARTITION DAY_START
  * Y PREVIOUS_LIST
  * L LOG_ARRIVAL
  * T SITE_PAGE
+ * X OUTSIDE_VIEW_TIME
  * END
  * </pre>
  * The page name comes last because it can contain spaces. It cannot contain line breaks: see {@link fams.records.PageView}.
- * V belongs to the page before it. The later lines are the {@link Snapshot.Details}. S, D and Y need 0.9.0, and V, L and T 0.10.0.
+ * V and A belong to the page before it. The later lines are the {@link Snapshot.Details}. S, D and Y need 0.9.0; V, L and T 0.10.0;
+ * A and X 0.11.0.
  */
 final class SnapshotCodec {
   private static final String MAGIC = "fams-popularity-3";
@@ -59,12 +62,14 @@ final class SnapshotCodec {
         Tally tally = entry.getValue();
         text.write(line("P", tally.records, tally.clicks, tally.stayMicros, tally.likes, entry.getKey()));
         if (tally.visitors != null) text.write(line("V", tally.visitors.toText()));
+        if (tally.audience() != Audience.UNKNOWN) text.write(line("A", tally.audience()));
       }
       for (Map.Entry<String, Long> entry : snapshot.details.skipped.entrySet()) text.write(line("S", entry.getValue(), entry.getKey()));
       for (Map.Entry<Integer, Long> entry : snapshot.details.dayStart.entrySet()) text.write(line("D", entry.getKey(), entry.getValue()));
-      if (snapshot.details.previousList != null) text.write(line("Y", snapshot.details.previousList.json()));
+      if (snapshot.details.previousList != null) text.write(line("Y", snapshot.details.previousList.toText()));
       if (snapshot.details.arrival != null) text.write(line("L", snapshot.details.arrival));
       for (String page : snapshot.details.sitePages) text.write(line("T", page));
+      if (snapshot.details.outsideViewMs > 0) text.write(line("X", snapshot.details.outsideViewMs));
       text.write(line(END));
     }
     return bytes.toByteArray();
@@ -114,6 +119,7 @@ final class SnapshotCodec {
     List<String> sitePages = new ArrayList<>();
     FinalList previousList = null;
     String arrival = null;
+    long outsideViewMs = 0;
     String page = null;
     String line;
     for (line = lines.readLine(); line != null && !line.equals(END); line = lines.readLine()) {
@@ -130,6 +136,8 @@ final class SnapshotCodec {
       else if (fields[0].equals("D")) dayStart.put((int) number(fields[1], 0, Integer.MAX_VALUE), number(fields[2], 0, Long.MAX_VALUE));
       else if (fields[0].equals("Y")) previousList = FinalList.parse(line.substring(2));
       else if (fields[0].equals("V")) pages.put(page, pages.get(page).with(Visitors.parse(fields[1])));
+      else if (fields[0].equals("A")) pages.put(page, pages.get(page).readBy(Audience.valueOf(fields[1])));
+      else if (fields[0].equals("X")) outsideViewMs = number(fields[1], 0, MAX_BATCH_TIME_MS);
       else if (fields[0].equals("L")) arrival = new LogArrival(line.substring(2)).toText();
       else if (fields[0].equals("T")) sitePages.add(line.substring(2));
       else throw new IOException("unknown line type " + fields[0]);
@@ -139,7 +147,7 @@ final class SnapshotCodec {
     long epoch = number(header[1], 0, Snapshot.MAX_EPOCH);
     long malformed = number(header[3], 0, Long.MAX_VALUE);
     if (!header[4].isEmpty() && LocalDate.parse(header[4]).getYear() > 9999) throw new IOException("invalid date");
-    Snapshot.Details details = new Snapshot.Details(skipped, dayStart, previousList, arrival, sitePages);
+    Snapshot.Details details = new Snapshot.Details(skipped, dayStart, previousList, arrival, sitePages, outsideViewMs);
     Snapshot snapshot = new Snapshot(epoch, number(header[2], 0, MAX_BATCH_TIME_MS), header[4], from, next, pages, malformed, details);
     checkRecordCount(snapshot);
     return snapshot;

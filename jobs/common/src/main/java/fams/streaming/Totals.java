@@ -15,6 +15,8 @@ import java.util.TreeMap;
  */
 final class Totals {
   private static final long CLOCK_TOLERANCE_MS = 600_000;
+  /** Longer than a public site is ever quiet, but one stray visitor does not empty an intranet's list for good. */
+  private static final long OUTSIDE_VIEW_MEMORY_MS = 30 * 86_400_000L;
 
   final LogArrival arrival;
   private final HotLists lists;
@@ -34,6 +36,7 @@ final class Totals {
   private long malformed;
   private long batchMs;
   private long evictions;
+  private long outsideViewMs;
 
   Totals(Snapshot start, HotLists lists) {
     this.lists = lists;
@@ -47,6 +50,7 @@ final class Totals {
     next = start.next;
     dayStart = start.details.dayStart;
     previousList = start.details.previousList;
+    outsideViewMs = lists.rules.readsAccessLog ? start.details.outsideViewMs : 0;
     malformed = start.malformed;
     batchMs = start.batchMs;
     start.pages.forEach((page, tally) -> {
@@ -91,6 +95,11 @@ final class Totals {
     return previousList;
   }
 
+  /** Whether the public lists must leave the page out: the site has outside visitors, and none of them has read it. */
+  boolean isPrivate(TopPages.Ranked ranked) {
+    return outsideViewMs > 0 && ranked.tally.audience() == Audience.INSIDE;
+  }
+
   /** How often pages have been evicted. */
   long evictions() {
     return evictions;
@@ -102,6 +111,8 @@ final class Totals {
    * @throws FatalException if a total overflows, which leaves the totals inconsistent
    */
   void add(long time, String today, Map<Integer, Long> newNext, List<Sums> sums) {
+    if (sums.stream().anyMatch(one -> one.hasOutsideView)) outsideViewMs = time;
+    else if (time - outsideViewMs > OUTSIDE_VIEW_MEMORY_MS) outsideViewMs = 0;
     for (Sums partial : sums) partial.previousDay().forEach(this::add);
     boolean isBacklog = sums.stream().anyMatch(one -> !one.previousDay().isEmpty()) && sums.stream().allMatch(one -> one.pages().isEmpty());
     if (!today.equals(day) && !isBacklog) begin(today);
@@ -116,7 +127,7 @@ final class Totals {
   }
 
   private void begin(String today) {
-    previousList = Counting.follows(today, day) ? lists.finalList(day, top()) : null;
+    previousList = Counting.follows(today, day) ? lists.finalList(day, top(), this::isPrivate) : null;
     day = today;
     from = next;
     dayStart = Collections.emptyMap();
@@ -154,7 +165,8 @@ final class Totals {
 
   /** The snapshot shares the page map, so it must be written before the next batch is added. */
   Snapshot snapshot(long epoch, boolean withPreviousList) {
-    Snapshot.Details details = new Snapshot.Details(skipped, dayStart, withPreviousList ? previousList : null, arrival.toText(), lists.savedPages());
+    Snapshot.Details details =
+        new Snapshot.Details(skipped, dayStart, withPreviousList ? previousList : null, arrival.toText(), lists.savedPages(), outsideViewMs);
     Map<String, Tally> all = hidden.isEmpty() ? pages : new HashMap<>(pages);
     all.putAll(hidden);
     return new Snapshot(epoch, batchMs, day, from, next, all, malformed, details);

@@ -16,7 +16,7 @@ public class RankingTest {
 
   private static Ranking of(Map<String, Tally> pages, int top) {
     Totals totals = new Totals(new Snapshot(3, 0, "2026-11-23", SnapshotTest.offsets(1), SnapshotTest.offsets(9), pages, 2), new HotLists(Rules.DEFAULT, WEIGHTS, top, null));
-    return new Ranking(totals.position(), totals.top(), null, null);
+    return new Ranking(totals.position(), totals.top(), totals.top(), null, null);
   }
 
   private static String sorted(Map<String, Tally> pages, int top) {
