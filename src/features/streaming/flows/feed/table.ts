@@ -9,6 +9,7 @@ export type RejectedLineHandler = (line: number, fault: string, text: string) =>
 const MAX_QUOTED_LENGTH = 1 << 20;
 const DELIMITER_NAMES: Readonly<Record<string, string>> = { '|': 'pipes', ';': 'semicolons', '\t': 'tabs', ',': 'commas' };
 const DECIMAL = /^(\d*)([.,])(\d*)$/;
+const TOTALS_LABEL = /^(?:(?:grand )?totals?|sum|summe|gesamt\w*|ergebnis|合计|总计|汇总)[:：]?$/i;
 
 export class CsvToPageViewConverter {
   private readonly layout: CsvLayout;
@@ -19,6 +20,8 @@ export class CsvToPageViewConverter {
   private buffered = '';
   /** The file's decimal separator, once an unambiguous number has been read. */
   private decimalSeparator: string | undefined;
+  /** Of the rows since the header. */
+  private clicks = 0;
 
   constructor(layout: CsvLayout, lines: number, reject: RejectedLineHandler) {
     this.layout = layout;
@@ -73,16 +76,29 @@ export class CsvToPageViewConverter {
     const { columns, header, width, delimiter } = this.layout;
     if (row[0] === '' && row.every((cell) => cell === '')) return '';
     // Concatenated exports repeat the header.
-    if (header !== null && row[0] === header[0] && row.join(delimiter) === header.join(delimiter)) return '';
+    if (header !== null && row[0] === header[0] && row.join(delimiter) === header.join(delimiter)) {
+      this.clicks = 0;
+      return '';
+    }
     const minutes = this.normalizeDecimal(unquoted(row[columns.minutes]));
     const clicks = normalizeInteger(unquoted(row[columns.clicks]));
     const like = normalizeInteger(unquoted(row[columns.like]));
-    const output = [unquoted(row[columns.page]), clicks, minutes.text, like].join('|');
+    const page = unquoted(row[columns.page]);
+    const output = [page, clicks, minutes.text, like].join('|');
     const hasExpectedWidth = row.length >= width && (row.length === width || row.slice(width).every((cell) => cell === ''));
-    const fault = hasExpectedWidth ? (fieldTextError(output) ?? minutes.fault) : this.fieldCountError(row);
+    const fault = hasExpectedWidth
+      ? (this.totalsError(page, Number(clicks)) ?? fieldTextError(output) ?? minutes.fault)
+      : this.fieldCountError(row);
     if (fault === undefined) return output;
     this.reject(this.lines, fault, row.join(delimiter));
     return '';
+  }
+
+  /** A page can be named Total too, so the row must also have the sum of the clicks above it. */
+  private totalsError(page: string, clicks: number): string | undefined {
+    if (clicks > 0 && clicks === this.clicks && TOTALS_LABEL.test(page)) return 'it is a totals row';
+    if (Number.isFinite(clicks)) this.clicks += clicks;
+    return undefined;
   }
 
   private fieldCountError(row: readonly string[]): string {

@@ -64,6 +64,15 @@ describe('reads the same page views', () => {
 });
 
 describe('a table', () => {
+  it.each(['Total', 'Grand Total', 'Gesamtergebnis', '合计'])(
+    'skips the totals row %s of each export, but not a page of that name',
+    async (name) => {
+      const { lines, refused } = await read(`page,clicks,minutes,like\na,3,1,1\n${name},4,1,0\n${name},7,2,1\n`.repeat(2));
+      expect(lines.filter((line) => line !== '')).toEqual(['a|3|1|1', `${name}|4|1|0`, 'a|3|1|1', `${name}|4|1|0`]);
+      expect(refused).toEqual(['4: it is a totals row', '8: it is a totals row']);
+    },
+  );
+
   it('maps columns by name and ignores unknown ones', async () => {
     const file = 'Date,Like,Minutes,Page,Note,Clicks\n1 May,1,1.5,news,"two\nlines",3\n,,,,,\n2 May,0,2,"a, b",,4\n';
     expect(await read(file)).toEqual({ lines: ['', 'news|3|1.5|1', '', '', 'a, b|4|2|0'], refused: [] });
