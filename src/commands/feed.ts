@@ -14,7 +14,7 @@ import { BaseCommand, example, type CommandInput } from '../cli/base-command.js'
 export default class Feed extends BaseCommand<typeof Feed, FeedResult> {
   static override summary = "Send page-view events from a file to the producer's topic";
   static override description =
-    'Reads one event per line from a local file or standard input and produces them with acks=all from a host with the producer role. The lines have one of streaming.calculator.formats, such as an access log. The file can also be a CSV export with the columns page, clicks, minutes and like, and can be gzip-compressed. The producer service can be running or stopped. Malformed lines are reported and skipped. Exits with 3 if lines were skipped, and 1 if records may not have been delivered.';
+    'Reads one event per line from a local file or standard input and produces them with acks=all from a host with the producer role. The lines have one of streaming.calculator.formats, such as an access log. The file can also be a CSV export with the columns page, clicks, minutes and like, and can be gzip-compressed. The producer service can be running or stopped. Asks before it mixes the events with the samples of that service. Malformed lines are reported and skipped. Exits with 3 if lines were skipped, and 1 if records may not have been delivered.';
   static override examples = [
     example('events.txt', 'Send a file as fast as possible'),
     example('--plan access.log', 'Show what the rules would count, and send nothing'),

@@ -87,7 +87,7 @@ describeGenerations('the hot list of a site', options, ({ bed, generation, fams,
 
   it('turns the samples off and removes their pages', async () => {
     site = new WebServer(bed);
-    const refused = await fams.exitWith(3, 'feed', fileOf('one.log', logLine('/posts/1')));
+    const refused = await fams.exitWith(3, 'feed', fileOf('one.log', logLine('/posts/1')), '--yes');
     expect(refused.stderr).toMatch(/samples go to the same topic.*formats does not list access-log/s);
     await stream.listOf('samples', ({ records }) => records > 0 || 'none');
     expect(await launchWith()).toMatch(/apply from now on.*samples that were counted today stay/s);

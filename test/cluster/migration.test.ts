@@ -78,7 +78,8 @@ describeCluster('migration to Kafka 4', { hosts: 3, inventory, deploy: 'streamin
 
   it('has equal records after the cut-over, with plausible timestamps', async () => {
     await manual('launch --stop -i old.yaml');
-    await source.kcat.produce(TOPIC, ['uncounted.html|3|1.5|1']);
+    // In the form of a sample, or launch would ask before it adds more.
+    await source.kcat.produce(TOPIC, ['page1|3|1.5000|1']);
     await manual('backup ./move -i old.yaml');
     expect((await manual('restore ./move -i next.yaml')).result).toMatchObject({ hotList: true });
     for (const topic of [TOPIC, 'orders']) expect(await target.kcat.dump(topic, false)).toEqual(await source.kcat.dump(topic, false));

@@ -36,7 +36,7 @@ describeGenerations('a noexec home directory', { hosts: 1, deploy: 'nothing' }, 
     });
   else
     it('ranks the pages with Spark 4', async () => {
-      await fams.succeedDespite(LATE_BATCHES, 'launch');
+      await fams.succeedDespite(LATE_BATCHES, 'launch', '--yes');
       await stream.caughtUp();
     });
 });

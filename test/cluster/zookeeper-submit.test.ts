@@ -160,7 +160,7 @@ describeCluster('submit on Spark 1.3.1', { hosts: 3, inventory, deploy: 'streami
   it('feed sends events from stdin at a fixed rate, and reports its progress after Ctrl-C', async () => {
     const total = async (): Promise<number> => (await kcat.ends(TOPIC, 3)).reduce((sum, end) => sum + end, 0);
     const before = await total();
-    const child = fams.spawn('feed', '-', '--rate', '20');
+    const child = fams.spawn('feed', '-', '--rate', '20', '--yes');
     let stdout = '';
     child.stdout.on('data', (chunk: Buffer) => (stdout += chunk.toString()));
     const ended = new Promise<number | null>((resolve) => child.once('close', resolve));

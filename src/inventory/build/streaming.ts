@@ -12,7 +12,7 @@ export function buildStreamingSettings(section: StreamingSection | undefined): S
     producer: {
       topic: producer?.topic ?? INVENTORY_DEFAULTS.producer.topic,
       everyMs: parseDurationMs(producer?.every ?? every),
-      messages: producer?.samples === false ? [0, 0] : range(producer?.messages, messages),
+      messages: sendsSamples({ producer, calculator }) ? range(producer?.messages, messages) : [0, 0],
       pages: producer?.pages ?? INVENTORY_DEFAULTS.producer.pages,
       clicks: range(producer?.clicks, clicks),
       stay: range(producer?.stay, stay),
@@ -44,6 +44,12 @@ export function buildStreamingSettings(section: StreamingSection | undefined): S
       }),
     },
   };
+}
+
+/** A topic with access logs or JSON has a site's real events. */
+function sendsSamples({ producer = {}, calculator = {} }: StreamingSection): boolean {
+  const sharesTopic = (producer.topic ?? INVENTORY_DEFAULTS.producer.topic) === (calculator.topic ?? INVENTORY_DEFAULTS.calculator.topic);
+  return producer.samples ?? (!sharesTopic || (calculator.formats ?? []).every((format) => format === 'article'));
 }
 
 type CalculatorSection = StreamingSection['calculator'];

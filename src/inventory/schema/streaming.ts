@@ -29,7 +29,10 @@ const producer = z
     topic: topic('Topic that the producer writes page-view events to.', INVENTORY_DEFAULTS.producer.topic),
     samples: z
       .boolean()
-      .meta({ description: 'Whether the producer generates events. Without samples, "fams-ops feed" still works.', default: true })
+      .meta({
+        description:
+          'Whether the producer generates events. By default it does, unless the calculator reads access logs or JSON from that topic. Without samples, "fams-ops feed" still works.',
+      })
       .optional(),
     every: duration("Interval between the producer's batches of events.", INVENTORY_DEFAULTS.producer.every),
     messages: range(

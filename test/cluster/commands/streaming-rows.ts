@@ -86,7 +86,8 @@ export const STREAMING_ROWS: readonly Row[] = [
       const events = Array.from({ length: 500 }, (_, i) => `fed${i % 7}|${i % 5}|0.25|1`);
       const file = join(cluster.bed.home, 'events.txt');
       await writeFile(file, ['热点|x|1|1', ...events, '|1|1|1'].join('\n'));
-      const fed = await cluster.fams.run('feed', file, '--rate', '5000');
+      await cluster.fams.fail(2, 'QUESTION_UNANSWERED', 'feed', file);
+      const fed = await cluster.fams.run('feed', file, '--rate', '5000', '--yes');
       expect(fed.code, describeRun(fed)).toBe(3);
       expectDocumented('feed', fed.result);
       expect(fed.result).toMatchObject({ sent: 500, acknowledged: 500, failed: 0, malformed: 2, lines: 502, interrupted: false });

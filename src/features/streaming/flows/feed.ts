@@ -19,7 +19,7 @@ import type { FlowOptions, Outcome } from '../../../run/options.js';
 import { requireHostsInInventory } from '../../../run/scope.js';
 import { OutputTail } from '../../../run/output-tail.js';
 import { renderRules } from '../hot-list/rules.js';
-import { samplesWarningOf } from './feed/samples.js';
+import { confirmFeed, findSampleConflict } from './samples.js';
 import { parseFeedPreview, parseProducerSummary, type FeedCounts, type FeedPreview } from './feed/summary.js';
 import { sum } from '../../../util/collections.js';
 import { hasUnlaunchedRules } from '../hot-list/change-notes.js';
@@ -67,11 +67,14 @@ export async function feed(options: FeedOptions): Promise<Outcome<FeedResult>> {
     const observation = await observeCluster(cluster, connections, null, options);
     const placed = chooseProducer(observation, options);
     const session = connections.live.session(placed.instance.host.name);
+    const conflict = await findSampleConflict(observation, { ...connections.live, signal: options.signal });
+    if (conflict !== null && !options.isPlan) await confirmFeed(conflict, options);
     const startedAt = performance.now();
     const { calculator } = cluster.streaming;
     const mode = options.isPlan ? 'plan' : calculator.rules === undefined ? null : 'send';
     const isEarly = !options.isPlan && hasUnlaunchedRules(observation.resolved, observation.facts);
-    for (const warning of [samplesWarningOf(observation), isEarly ? UNLAUNCHED_RULES : null].filter((text) => text !== null))
+    const mixing = conflict === null ? null : `Warning: ${conflict.problem} ${conflict.remedy}`;
+    for (const warning of [mixing, isEarly ? UNLAUNCHED_RULES : null].filter((text) => text !== null))
       await options.onDiagnostics({ stream: 'stderr', bytes: Buffer.from(`${warning}\n`) });
     const counts = await runProducer(session, stdinProducerCommand(placed.instance, observation.resolved, mode), {
       ...options,

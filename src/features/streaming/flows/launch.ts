@@ -5,6 +5,7 @@ import { kafkaGenerationOf } from '../../../kafka/index.js';
 import { usersAndAclsSource } from '../../../kafka/live.js';
 import { loadInventory } from '../../../inventory/load.js';
 import type { Cluster } from '../../../model/cluster.js';
+import type { LiveCluster } from '../../../model/live.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import type { Plan } from '../../../model/plan/action.js';
 import { planLaunch } from '../../../plan/plan.js';
@@ -21,6 +22,7 @@ import { applicationComponentOf, applicationNameOf, isApplication } from '../../
 import { withCommandRun, type Run } from '../../../run/run.js';
 import { controlServices, type ServiceControlOptions, type ServiceControlResult } from '../../../flows/services.js';
 import { hotListChangeNotes } from '../hot-list/change-notes.js';
+import { sampleStartQuestionOf } from './samples.js';
 import { selectionFilter } from '../../../plan/selection-filter.js';
 import { planSelectedLaunch } from '../../../plan/selection.js';
 
@@ -79,17 +81,22 @@ const decideWith =
     const live = { ...run.connections.live, signal: run.options.signal };
     if (metadata.ok) await requireClientCompatibility({ resolved, live, metadata: metadata.value, deadlineMs: CLIENT_CHECK_TIMEOUT_MS });
     const complete = await participant.plan(
-      run.only === undefined ? await withExampleJob(decision, observation) : decision,
+      run.only === undefined ? await withExampleJob(decision, observation, live) : decision,
       observation,
       run,
     );
     return addPreflightResults(complete, streamingTierOf(observation, run.only), observation, probing);
   };
 
-async function withExampleJob(decision: ReconcileDecision, observation: ObservationWithReadCache): Promise<ReconcileDecision> {
+async function withExampleJob(
+  decision: ReconcileDecision,
+  observation: ObservationWithReadCache,
+  live: LiveCluster,
+): Promise<ReconcileDecision> {
   const { stages, notes } = await planStreamingAcls(observation);
   return {
     ...decision,
+    ...(await sampleStartQuestionOf(observation, live)),
     stages: [...stages, ...decision.stages],
     notes: [...decision.notes, ...notes, ...hotListChangeNotes(observation.resolved, observation.facts)],
   };

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import crawlers from 'crawler-user-agents';
 import { describe, expect, it } from 'vitest';
 import { firewallRulesOf } from '../../../../src/flows/firewall.js';
+import { buildStreamingSettings } from '../../../../src/inventory/build/streaming.js';
 import { parseInventory } from '../../../../src/inventory/parse.js';
 import type { ResolvedCluster } from '../../../../src/model/resolved.js';
 import { componentSpecs } from '../../../../src/registry/specs.js';
@@ -77,8 +78,18 @@ describe('the inventory', () => {
 
   it('warns if the calculator cannot read the samples', () => {
     const warnings = (producer: object): string => JSON.stringify(parse({ formats: ['json'] }, producer).warnings);
-    expect(warnings({})).toContain('samples count as malformed');
+    expect(warnings({ samples: true })).toContain('samples count as malformed');
     expect(warnings({ samples: false })).not.toContain('samples');
+  });
+
+  it.each<[object, object, number]>([
+    [{}, {}, 50],
+    [{ formats: ['access-log'] }, {}, 0],
+    [{ formats: ['article', 'json'] }, {}, 0],
+    [{ formats: ['article', 'json'] }, { samples: true }, 50],
+    [{ formats: ['access-log'] }, { topic: 'demo' }, 50],
+  ])("by default sends samples unless the topic has a site's events: %j, %j", (calculator, producer, most) => {
+    expect(buildStreamingSettings({ calculator, producer }).producer.messages[1]).toBe(most);
   });
 
   it.each([{ publish: { port: 8091, site: 'https://example.com' } }, { publish: { port: 8091 }, pages: { include: ['/posts/*'] } }])(
@@ -97,13 +108,23 @@ describe('the inventory', () => {
 });
 
 it.each<[string, object, object, RegExp]>([
-  ['nothing but the order', { formats: ['json', 'article'] }, {}, /^$/],
-  ['the pages', { formats: ['article', 'json'], pages: { exclude: ['/a'] } }, {}, /^The new formats.*apply from now on.*--recount"$/],
+  ['nothing but the order', { formats: ['json', 'article'] }, { samples: true }, /^$/],
+  [
+    'the pages',
+    { formats: ['article', 'json'], pages: { exclude: ['/a'] } },
+    { samples: true },
+    /^The new formats.*apply from now on.*--recount"$/,
+  ],
   ['the formats to the default', {}, {}, /apply from now on/],
-  ['the weights', { formats: ['article', 'json'], weights: { like: 2 } }, {}, /^The new weights apply to today's earlier records too$/],
-  ['the samples', { formats: ['article', 'json'] }, { samples: false }, /^The samples.*"fams-ops hot reset"$/],
+  [
+    'the weights',
+    { formats: ['article', 'json'], weights: { like: 2 } },
+    { samples: true },
+    /^The new weights apply to today's earlier records too$/,
+  ],
+  ['the samples', { formats: ['article', 'json'] }, {}, /^The samples.*"fams-ops hot reset"$/],
 ])('launch says what a change of %s does to the totals', (_what, calculator, producer, notes) => {
-  const deployed = resolve({ formats: ['article', 'json'] }).placed.flatMap(({ layout }) => layout.files);
+  const deployed = resolve({ formats: ['article', 'json'] }, { samples: true }).placed.flatMap(({ layout }) => layout.files);
   const host = freshHost(HOST, { files: Object.fromEntries(deployed.map(({ path, text, mode }) => [path, fileOf(text, mode)])) });
   expect(hotListChangeNotes(resolve(calculator, producer), new Map([[HOST, host]])).join('\n')).toMatch(notes);
 });

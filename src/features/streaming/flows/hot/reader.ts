@@ -22,7 +22,7 @@ export type HotListResult = HotList & {
 
 export const REQUEST_TIMEOUT_MS = 8000;
 /** Records to read per poll: far more than the number of hot lists published between two polls. */
-const READ_WINDOW = 20;
+export const READ_WINDOW = 20;
 /** Maximum number of records to search backwards for a hot list when the newest records were not written by a calculator. */
 const MAX_READ_WINDOW = 2000;
 const STALE_INTERVALS = 3;
