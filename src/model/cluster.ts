@@ -220,6 +220,8 @@ export interface SparkSettings {
   readonly workerMemory: string;
   /** Networks, addresses and names of the clients that may open the web UIs, in addition to the cluster's hosts. */
   readonly visitors: readonly string[];
+  /** Set if the inventory lists the visitors. Those of the default may open only the master's overview. */
+  readonly visitorsSeeAll?: boolean;
   /** First port of the range that drivers and executors use. */
   readonly programPorts: number;
 }

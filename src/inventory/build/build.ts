@@ -84,6 +84,7 @@ export function clusterFromInventory(
       workerMemory: spark.workerMemory ?? INVENTORY_DEFAULTS.spark.workerMemory,
       programPorts: spark.programPorts ?? INVENTORY_DEFAULTS.spark.programPorts,
       visitors: spark.ui?.allow ?? INVENTORY_DEFAULTS.spark.allow,
+      ...(spark.ui?.allow !== undefined && { visitorsSeeAll: true }),
     },
     ...buildFeatureSettings(inventory, { source, hosts, resolvePath }),
     streaming,

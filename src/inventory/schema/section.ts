@@ -183,8 +183,8 @@ const spark = {
           validatedStringSchema(fields.validateCidrOrHost, 'An IP address, a host name, or a network in CIDR notation such as 10.0.0.0/8.'),
         )
         .meta({
-          description: 'Networks and hosts that may access the Spark web UIs, in addition to the cluster hosts.',
-          default: INVENTORY_DEFAULTS.spark.allow,
+          description:
+            "Networks and hosts that may open all pages of the Spark web UIs, including executors' logs, in addition to the cluster hosts. Without it, private networks may open only the master's overview.",
         })
         .optional(),
     })

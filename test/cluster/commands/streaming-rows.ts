@@ -31,8 +31,9 @@ export const STREAMING_ROWS: readonly Row[] = [
       const daemons = [`http://${bed.address(1)}:8080`, ...workers.map((host) => `http://${bed.address(host)}:8081`)];
       expect(uiUrls).toEqual([...daemons, expect.stringMatching(/:4040$/)]);
       for (const url of uiUrls) {
-        const response = await bed.operator(['curl', '-sL', '-m', '120', '-o', '/dev/null', '-w', '%{http_code}', url]);
-        expect([url, response.stdout]).toEqual([url, '200']);
+        const curl = ['curl', '-sL', '-m', '120', '-o', '/dev/null', '-w', '%{http_code}', url];
+        const [inside, outside] = [await bed.network(1, curl), await bed.operator(curl)];
+        expect([url, inside.stdout, outside.stdout]).toEqual([url, '200', url === daemons[0] ? '200' : '403']);
       }
       const { result } = await fams.run('status');
       expect(result.consoles.map(({ url }) => url)).toEqual(uiUrls);

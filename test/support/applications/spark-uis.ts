@@ -21,9 +21,10 @@ const REST_RESOURCES = [
 /** Scripts fill some of Spark 4's tables, so the HTML has no link to these. */
 const DETAIL_PAGES = ['/SQL/execution/?id=0', '/executors/threadDump/?executorId=driver'];
 
-async function get(bed: Bed, url: string): Promise<Page> {
+async function get(bed: Bed, url: string, from: 'host' | 'operator' = 'host'): Promise<Page> {
   const options = ['-sSLg', '--compressed', '--path-as-is', '--noproxy', '*', '-m', '120', '-w', '%{http_code}'];
-  const { stdout, stderr } = await bed.operator(['curl', ...options, url]);
+  const curl = ['curl', ...options, url];
+  const { stdout, stderr } = await (from === 'host' ? bed.network(1, curl) : bed.operator(curl));
   expect(stderr, url).toBe('');
   return { url, status: Number(stdout.slice(-3)), body: stdout.slice(0, -3) };
 }
@@ -44,8 +45,10 @@ function linksOf({ url, status, body }: Page): readonly string[] {
     );
 }
 
-/** Follows every link within these origins, except those that only sort or page. */
+/** Follows every link within these origins, except those that only sort or page. Expects only a master to serve other machines. */
 export async function crawlSparkUis(bed: Bed, origins: readonly string[]): Promise<readonly Page[]> {
+  for (const origin of origins)
+    expect.soft((await get(bed, `${origin}/`, 'operator')).status, origin).toBe(origin.endsWith(':8080') ? 200 : 403);
   const urls = new Set(origins.flatMap((origin) => UNLINKED.map((path) => origin + path)));
   const pages: Page[] = [];
   for (const url of urls) {

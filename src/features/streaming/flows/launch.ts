@@ -22,6 +22,7 @@ import { applicationComponentOf, applicationNameOf, isApplication } from '../../
 import { withCommandRun, type Run } from '../../../run/run.js';
 import { controlServices, type ServiceControlOptions, type ServiceControlResult } from '../../../flows/services.js';
 import { hotListChangeNotes } from '../hot-list/change-notes.js';
+import { uiAccessNotes } from '../spark/authentication.js';
 import { sampleStartQuestionOf } from './samples.js';
 import { selectionFilter } from '../../../plan/selection-filter.js';
 import { planSelectedLaunch } from '../../../plan/selection.js';
@@ -98,7 +99,12 @@ async function withExampleJob(
     ...decision,
     ...(await sampleStartQuestionOf(observation, live)),
     stages: [...stages, ...decision.stages],
-    notes: [...decision.notes, ...notes, ...hotListChangeNotes(observation.resolved, observation.facts)],
+    notes: [
+      ...decision.notes,
+      ...notes,
+      ...hotListChangeNotes(observation.resolved, observation.facts),
+      ...uiAccessNotes(observation.resolved, observation.facts),
+    ],
   };
 }
 

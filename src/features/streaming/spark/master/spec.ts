@@ -4,7 +4,7 @@ import { instanceEndpoint, instancesOf, portOf } from '../../../../model/queries
 import { JIT_C1_ONLY_FLAG } from '../../../../service-files/jvm.js';
 import { baseDirLayout, hostDirsOf } from '../../../../service-files/paths.js';
 import { buildJvmService } from '../../../../service-files/jvm-service.js';
-import { sparkSecretFileOf, uiAllowListFile } from '../authentication.js';
+import { sparkSecretFileOf, uiAllowListFile, uiOverviewFlags } from '../authentication.js';
 import { sparkLogConfig, webUiBindAddress, sparkScratchDir, sparkEnvironment, SPARK_MASTER, SPARK_WORKER } from '../paths.js';
 import { perSparkRelease } from '../releases.js';
 import { sparkInventorySection } from '../section.js';
@@ -34,7 +34,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
   const cds = sparkCdsArchive(instance, resolved);
   const { service, files } = buildJvmService(instance, places, {
     mainClass: 'org.apache.spark.deploy.master.Master',
-    flags: [JIT_C1_ONLY_FLAG, ...Object.entries(config).map(([key, value]) => `-D${key}=${value}`)],
+    flags: [JIT_C1_ONLY_FLAG, ...uiOverviewFlags(resolved), ...Object.entries(config).map(([key, value]) => `-D${key}=${value}`)],
     arguments: [hostOption, host.address, '--port', String(port), '--webui-port', String(portOf(instance, 'masterWeb'))],
     heap: settings.heap,
     configFiles: [uiAllowListFile(instance, resolved)],

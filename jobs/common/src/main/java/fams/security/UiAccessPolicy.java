@@ -8,25 +8,34 @@ import java.nio.file.Paths;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
- * Decides which requests the Spark web UIs serve, and what they mask. Clients must be on the allowlist. Pages whose secrets cannot be masked
- * are always blocked, and so are kill links, because any site open in the same browser could request them (CSRF).
+ * Decides which requests the Spark web UIs serve, and what they mask. Logs, job descriptions and errors can hold records that Kafka's ACLs
+ * protect, so a client that is not on the allowlist gets at most the master's overview. Pages whose secrets cannot be masked are always
+ * blocked, and so are kill links, because any site open in the same browser could request them (CSRF).
  */
 public final class UiAccessPolicy {
   enum Ui { MASTER, WORKER, DRIVER }
 
   /** The system property with the path of the allowlist. */
   static final String ALLOWLIST_PROPERTY = "fams.doors.visitors";
+  /** The system property with the networks that may open only the master's overview, separated by commas. */
+  private static final String OVERVIEW_PROPERTY = "fams.ui.overview";
+  /** The front page, the same as JSON, and its styles, scripts and images. */
+  private static final Pattern OVERVIEW = Pattern.compile("/|/json/?|/static(/\\w[\\w.-]*)+");
   private final IpAllowlist allowlist;
+  private final IpAllowlist overviewClients;
   private final Ui ui;
 
   public UiAccessPolicy() throws IOException {
-    this(Files.readAllLines(Paths.get(System.getProperty(ALLOWLIST_PROPERTY))), Daemons.isMaster() ? Ui.MASTER : Daemons.isWorker() ? Ui.WORKER : Ui.DRIVER);
+    this(Files.readAllLines(Paths.get(System.getProperty(ALLOWLIST_PROPERTY))), Arrays.asList(System.getProperty(OVERVIEW_PROPERTY, "").split(",")),
+        Daemons.isMaster() ? Ui.MASTER : Daemons.isWorker() ? Ui.WORKER : Ui.DRIVER);
   }
 
-  UiAccessPolicy(List<String> allowed, Ui ui) throws IOException {
+  UiAccessPolicy(List<String> allowed, List<String> allowedOverview, Ui ui) throws IOException {
     allowlist = new IpAllowlist(allowed);
+    overviewClients = new IpAllowlist(allowedOverview);
     this.ui = ui;
   }
 
@@ -37,7 +46,9 @@ public final class UiAccessPolicy {
    */
   public String denialReason(String path, UnaryOperator<String> parameters, String clientAddress) {
     List<String> segments = Arrays.asList(path.replaceAll(";[^/]*", "").split("/"));
-    if (!allowlist.contains(clientAddress)) return clientAddress + " is not listed in spark.ui.allow in the inventory";
+    boolean opensOverview = ui == Ui.MASTER && OVERVIEW.matcher(path).matches() && overviewClients.contains(clientAddress);
+    if (!opensOverview && !allowlist.contains(clientAddress))
+      return clientAddress + " is not listed in spark.ui.allow in the inventory. List it there, or use an SSH tunnel to a host of the cluster";
     if (segments.contains("environment")) return "The environment page is disabled because it exposes the cluster's security settings";
     if (segments.contains("kill")) return "Kill links are disabled; use fams-ops instead";
     if (ui == Ui.WORKER && segments.contains("json") && !path.matches("/metrics/json/?"))

@@ -1,5 +1,6 @@
 package fams.security;
 
+import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotNull;
 import static org.junit.Assert.assertNull;
@@ -16,15 +17,31 @@ public class UiAccessPolicyTest {
   private static final String LOG = "appId=app-20270101-0001&executorId=0&logType=stderr";
 
   private static UiAccessPolicy policyOf(Ui ui) throws IOException {
-    return new UiAccessPolicy(Collections.singletonList("192.0.2.1"), ui);
+    return new UiAccessPolicy(Collections.singletonList("192.0.2.1"), Collections.singletonList("10.0.0.0/8"), ui);
   }
 
   /** A later parameter replaces an earlier one. */
   private static boolean serves(Ui ui, String url) throws IOException {
+    return serves(ui, url, "192.0.2.1");
+  }
+
+  private static boolean serves(Ui ui, String url, String client) throws IOException {
     String[] parts = url.split("[?&=]");
     Map<String, String> parameters = new HashMap<>();
     for (int i = 1; i < parts.length; i += 2) parameters.put(parts[i], parts[i + 1]);
-    return policyOf(ui).denialReason(parts[0], parameters::get, "192.0.2.1") == null;
+    return policyOf(ui).denialReason(parts[0], parameters::get, client) == null;
+  }
+
+  @Test
+  public void servesOnlyTheMastersOverviewBeyondTheAllowlist() throws IOException {
+    for (Ui ui : Ui.values()) {
+      for (String path : new String[] {"/", "/json", "/json/", "/static/webui.css"}) {
+        assertEquals(ui + path, ui == Ui.MASTER, serves(ui, path, "10.1.2.3"));
+        assertFalse(ui + path, serves(ui, path, "192.0.2.2"));
+      }
+      for (String path : new String[] {"/app/", "/app/json/", "/app/static/x", "/static/../app/", "/metrics/json/", "/proxy/worker-1/", "/jobs/", "/logPage/?" + LOG})
+        assertFalse(ui + path, serves(ui, path, "10.1.2.3"));
+    }
   }
 
   @Test
