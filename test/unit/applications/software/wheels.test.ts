@@ -85,6 +85,28 @@ it("never replaces a project's own package with one from elsewhere, even if only
   expect(modulesOf(await obtain(project))).toEqual(['inner.py', 'own.py']);
 });
 
+it('refuses a public package in the place of one that an extra index has', SLOW, async () => {
+  const indexWith = (owner: string, ids: readonly string[]): string => {
+    const index = new Project();
+    for (const id of ids) addWheel(index, id, { files: { [`${owner}_${id.replace('-', '_')}.py`]: '' } });
+    for (const name of new Set(ids.map((id) => id.split('-')[0] ?? ''))) {
+      const links = ids.filter((id) => id.startsWith(name)).map((id) => `<a href="../wheels/${id}-py3-none-any.whl">${id}</a>`);
+      index.write({ [`${name}/index.html`]: links.join('') });
+    }
+    return `file://${index.dir}`;
+  };
+  vi.stubEnv('PIP_NO_INDEX', undefined);
+  vi.stubEnv('PIP_RETRIES', '1');
+  const publicIndex = `--index-url ${indexWith('public', ['own-9', 'other-1'])}`;
+  const requiring = (extra: string, packages: string): Promise<Bundle> =>
+    obtain(new Project({ 'requirements.txt': `${publicIndex}\n--extra-index-url ${extra}\n${packages}` }), asking(ARM_HOST));
+  const privateIndex = indexWith('private', ['own-1']);
+  await expect(requiring(privateIndex, 'own')).rejects.toThrow('pip took own-9-py3-none-any.whl from elsewhere');
+  await expect(requiring('http://127.0.0.1:1/simple', 'own')).rejects.toThrow('The index is unreachable');
+  const modules = filesIn(await requiring(privateIndex, 'own==1\nother')).filter((path) => path.endsWith('.py'));
+  expect(modules).toEqual(['private_own_1.py', 'public_other_1.py']);
+});
+
 it('works on another machine from the lock file or from a copied cache, and refuses a changed wheel', SLOW, async () => {
   const project = projectWith('--extra-index-url https://me:s3cret@127.0.0.1:1/simple\na\n./wheels/b-1-py3-none-any.whl');
   for (const id of ['a-1', 'b-1']) addWheel(project, id);

@@ -42,11 +42,51 @@ export async function resolveWheels(download: WheelDownload, locked: readonly Lo
   for (;;) {
     const pins = [...constraints, ...(download.spark === null ? [] : [`pyspark==${download.spark}`]), ...kept.map(pinOf)];
     const failure = await runPip(download, { packages, constraints: isComplete ? null : pins });
-    if (failure === null) return describeWheels(download);
+    if (failure === null) {
+      const wheels = await describeWheels(download);
+      if (!isComplete) await requirePrivateOrigins(download, wheels);
+      return wheels;
+    }
     if (kept.length === 0) throw explain(failure, download);
     const blamed = [...failure.output.matchAll(/\(constraint\) ([\w.-]+)/g)].map(([, name = '']) => canonicalNameOf(name));
     const rest = kept.filter(({ name }) => !blamed.includes(name));
     kept = rest.length < kept.length ? rest : [];
+  }
+}
+
+/** Empty unless pip has several indexes to choose from. */
+function privateIndexesOf({ options }: Requirements): readonly string[] {
+  const urlsOf = (option: RegExp): readonly string[] => options.flatMap((line) => option.exec(line)?.[1] ?? []);
+  const isPrivate = (url: string): boolean => !/^["']?https:\/\/pypi\.(python\.)?org\//.test(url);
+  const extra = urlsOf(/(?:^|\s)--extra-index-url[\s=]+(\S+)/);
+  return (extra.length === 0 || extra.some(isPrivate) ? extra : urlsOf(/^(?:-i|--index-url)[\s=]*(\S+)/)).filter(isPrivate);
+}
+
+/**
+ * pip takes the highest version from any index, so anyone can replace a private package by publishing its name.
+ * @throws AppError BUNDLE_REFUSED if a private index has a package, but not the wheel that pip chose; BUNDLE_MISSING if it does not answer
+ */
+async function requirePrivateOrigins(download: WheelDownload, wheels: readonly LockedWheel[]): Promise<void> {
+  const { requirements, file, dir } = download;
+  const options = privateIndexesOf(requirements).map((url, i) => `--${i === 0 ? '' : 'extra-'}index-url ${url}`);
+  if (options.length === 0) return;
+  const probe = { ...download, dir: join(dir, 'pip', 'private'), requirements: { ...requirements, options } };
+  for (const wheel of wheels.filter((one) => !requirements.direct.has(one.file))) {
+    const failure = await runPip(probe, { packages: [`${pinOf(wheel)} --hash=sha256:${wheel.sha256}`], constraints: null });
+    if (failure === null) continue;
+    if (/WARNING: (Retrying|401 Error)/.test(failure.output)) throw failure.error;
+    const versions = /\(from versions: (.*)\)/.exec(failure.output)?.[1];
+    const isPinned = [...requirements.packages, ...requirements.constraints].some(
+      (line) => packageNameIn(line) === wheel.name && /==\s*([^\s,;]+)/.exec(line)?.[1] === wheel.version,
+    );
+    if (versions === 'none' || (versions !== undefined && isPinned)) continue;
+    throw rejectedError(
+      `Your index has the package ${wheel.name}, but pip took ${wheel.file} from elsewhere.`,
+      file,
+      versions === undefined
+        ? 'Give each requirement the --hash of the wheel that you mean, or use only one index.'
+        : `Pin the version that you mean, as in ${wheel.name}==VERSION. Your index has ${versions}.`,
+    );
   }
 }
 
