@@ -1,5 +1,8 @@
 import { READ_COMMITTED_PROPERTY } from './isolation-level.js';
 
+/** The Scala producer of Kafka 0.8 would wait for no acknowledgement, and its Java producer only for the leader's. */
+const ALL_ACKS = { 'request.required.acks': '-1', acks: 'all' };
+
 /** The Java client properties for a cluster without authentication. @param zookeeper null with KRaft */
 export const plaintextPropertiesOf = ({
   brokers,
@@ -11,5 +14,5 @@ export const plaintextPropertiesOf = ({
   'bootstrap.servers': brokers,
   ...(zookeeper === null
     ? Object.fromEntries([READ_COMMITTED_PROPERTY])
-    : { 'metadata.broker.list': brokers, 'zookeeper.connect': zookeeper }),
+    : { 'metadata.broker.list': brokers, 'zookeeper.connect': zookeeper, ...ALL_ACKS }),
 });

@@ -30,6 +30,11 @@ it('makes every Java client of an application read committed records, except a s
   ]);
 });
 
+it('makes both producers of Kafka 0.8 wait for all in-sync replicas', () => {
+  const { files } = totalsOf(resolveClusterFromInventory(clusterWith({}, { kafka: '0.8.2.1' }))).placed.layout;
+  expect(files.find(({ path }) => path.endsWith('.kafka.properties'))?.text).toContain('\nrequest.required.acks=-1\nacks=all\n');
+});
+
 it('provision names the applications that launch would change', () => {
   const facts = provisioned(resolvedWith({}));
   expect(pendingApplicationNotes({ resolved: resolvedWith({}), facts })).toEqual([]);

@@ -3,6 +3,7 @@ import { basename } from 'node:path/posix';
 import type { Instance, PlannedFile, ResolvedInstances } from '../../../model/component.js';
 import { instanceEndpoint, instancesOf, KAFKA_COMPONENT } from '../../../model/queries/instances.js';
 import { READ_COMMITTED_PROPERTY } from '../../../model/queries/isolation-level.js';
+import { plaintextPropertiesOf } from '../../../model/queries/plaintext-client.js';
 import type { JobKafkaClientFiles } from '../../../model/spark-generation.js';
 import { formatPropertyLines } from '../../../service-files/formats/properties.js';
 import { sparkGenerationOf } from '../../streaming/index.js';
@@ -38,12 +39,10 @@ export function kafkaAccessOf(
   const brokers = instancesOf(resolved, KAFKA_COMPONENT)
     .map((broker) => instanceEndpoint(broker, brokerPort))
     .join(',');
-  const connectionWith = (pathOf: (path: string) => string): Entries => [
-    ['bootstrap.servers', brokers],
-    ...(client === null
-      ? zookeeperEntries(brokers, resolved)
-      : mtlsEntries(pathOf(client.certificate.path), pathOf(client.truststore.path))),
-  ];
+  const connectionWith = (pathOf: (path: string) => string): Entries =>
+    client === null
+      ? Object.entries(plaintextPropertiesOf({ brokers, zookeeper: `${zookeeperServersOf(resolved)}${resolved.cluster.chroot}` }))
+      : [['bootstrap.servers', brokers], ...mtlsEntries(pathOf(client.certificate.path), pathOf(client.truststore.path))];
   const isolation: Entries = client === null ? [] : [READ_COMMITTED_PROPERTY];
   const entriesWith = (pathOf: (path: string) => string): Entries => [...connectionWith(pathOf), ...isolation];
   const options = entriesWith((path) => (hasExecutors ? basename(path) : path)).map(([key, value]) => [`kafka.${key}`, value] as const);
@@ -104,11 +103,6 @@ const springEntries = (brokers: string, entries: Entries, isolation: Entries): E
   ...['consumer', 'streams'].flatMap((scope) =>
     isolation.map(([key, value]) => [`spring.kafka.${scope}.properties.${key}`, value] as const),
   ),
-];
-
-const zookeeperEntries = (brokers: string, resolved: ResolvedInstances): Entries => [
-  ['metadata.broker.list', brokers],
-  ['zookeeper.connect', `${zookeeperServersOf(resolved)}${resolved.cluster.chroot}`],
 ];
 
 const mtlsEntries = (keystore: string, truststore: string): Entries => [
