@@ -71,6 +71,6 @@ it('adds up the software on a file system', () => {
     const dirs = Object.fromEntries(paths.map((path) => [path, { kind: 'absent', disk: { ...DISK, freeKb: freeMb << 10 } } as const]));
     return findingsOf(hostDiskSpace, { facts: new Map([['a', freshHost('a', { dirs })]]) }, resolved)[0]?.status;
   };
-  // Kafka, its archive, and the headroom of the data directories.
-  expect([statusWith(655), statusWith(656)]).toEqual(['crit', 'ok']);
+  // Kafka, the broker's tools, one archive, and the headroom of the data directories.
+  expect([statusWith(855), statusWith(856)]).toEqual(['crit', 'ok']);
 });

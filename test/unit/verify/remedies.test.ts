@@ -10,7 +10,7 @@ it('no remedy stops a working service', () => {
   // An incomplete leader must stop before an intact replica can lead, and the remedy says what that costs.
   expect(
     printed.filter((text) =>
-      /fams-ops (?:stop(?! connect --limit HOST| --limit …", then "fams-ops provision"| kafka --limit …"; writes may fail)|destroy|launch --stop)\b/.test(
+      /fams-ops (?:stop(?! connect --limit HOST| --limit …", then "fams-ops provision"| kafka --limit … --allow min-isr"; writes may fail)|destroy|launch --stop)\b/.test(
         text,
       ),
     ),
