@@ -99,7 +99,8 @@ describeGenerations('all disks full', OPTIONS, (cluster) => {
       await bed.drain(host);
     }
     await fams.writeInventory(withClicks(SMALL_SEGMENTS));
-    await fams.succeed('provision', '--yes');
+    // A controller can crash on its full disk between the plan and the deletion, which stays a warning for half a minute.
+    await fams.succeedDespite(['host.service'], 'provision', '--yes');
     expect(await reserves()).toEqual(before);
     await kcat.produce('clicks', ['again']);
     await fams.succeed('verify', '--only', 'kafka.corruption');

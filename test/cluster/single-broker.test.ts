@@ -47,4 +47,15 @@ describeCluster('a single broker', { hosts: 1 }, ({ bed, fams, faults, kcat }) =
     await fams.run('start', 'zookeeper');
     await expectAvailable();
   });
+
+  it('refuses a stop of its quorum without a terminal, and asks before a lower retention deletes what destroy has kept', async () => {
+    await fams.fail(5, 'RISK_REFUSED', 'stop', 'zookeeper');
+    await kcat.produce(TOPIC, ['kept|1|0.5|1']);
+    await fams.succeed('destroy', '--confirm', 'fams');
+    await fams.writeInventory({ kafka: { config: { 'log.retention.hours': 1 } } });
+    await fams.fail(2, 'QUESTION_UNANSWERED', 'provision');
+    await fams.writeInventory({});
+    await fams.succeed('provision');
+    expect(await kcat.consume(TOPIC)).toContain('kept|1|0.5|1');
+  });
 });
