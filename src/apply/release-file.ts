@@ -38,20 +38,21 @@ interface UnplannedFile {
   readonly text: string;
 }
 
-/** Writes a record of fams-ops to each host. A failure is ignored, because no service depends on such a file. */
+/** Writes a record of fams-ops to each host. A failure is no error, because no service depends on such a file. @returns where it was written */
 export async function writeUnplannedFiles(
   hosts: readonly Host[],
   fileOf: (host: Host) => UnplannedFile,
   context: ApplyContext,
-): Promise<void> {
-  if (context.signal.aborted) return;
+): Promise<readonly Host[]> {
+  if (context.signal.aborted) return [];
   const silent = new ActionResultCollector(() => undefined);
-  const actions = hosts.flatMap((host) => fileAction(host, fileOf(host)));
-  await Promise.allSettled(actions.map((action) => runActions([action], context, silent)));
+  const withRoles = hosts.filter(({ roles }) => roles.length > 0);
+  const results = await Promise.allSettled(withRoles.map((host) => runActions(fileAction(host, fileOf(host)), context, silent)));
+  return withRoles.filter((_, i) => results[i]?.status === 'fulfilled');
 }
 
 /** An action needs a component, so a host without roles gets none. */
-function fileAction(host: Host, { path, text }: UnplannedFile): readonly Action[] {
+export function fileAction(host: Host, { path, text }: UnplannedFile): readonly Action[] {
   const [component] = host.roles;
   if (component === undefined) return [];
   const name = path.slice(path.lastIndexOf('/') + 1);

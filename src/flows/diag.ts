@@ -4,12 +4,12 @@ import { access, lstat, readdir, readFile } from 'node:fs/promises';
 import { dirname, resolve as absolute, join } from 'node:path';
 import { writeArchive } from '../bundle/archive/text-archive.js';
 import { metadata, quorumMembers } from '../kafka/live.js';
-import { componentSpecs } from '../registry/specs.js';
 import { AppError, errorMessageOf, hasErrorCode } from '../errors/app-error.js';
-import { facts as factsSource } from '../model/checks/check.js';
+import { facts as factsSource, readableFacts } from '../model/checks/check.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Cluster, HostName } from '../model/cluster.js';
-import { launchedComponentFilter, filterComponents } from '../plan/component-filter.js';
+import { expectedComponentFilter, filterComponents } from '../plan/component-filter.js';
+import { deploymentRecordOf } from '../plan/deployment-record.js';
 import { withConnections, type HostConnections } from '../run/connections.js';
 import { withProgressMessage } from '../run/phase.js';
 import { DiagArchiveBuilder, type MissingDiagItem } from './diag/collection.js';
@@ -79,8 +79,8 @@ async function collect(
   const assumed = resolveClusterFromInventory(cluster);
   let reads = createReadCache(cluster, connections, options);
   const facts = await reads.all(factsSource);
-  const hostFacts = [...facts.values()].flatMap((host) => (host.ok ? [host.value] : []));
-  const resolved = filterComponents(assumed, launchedComponentFilter(componentSpecs, hostFacts));
+  const deploymentRecord = deploymentRecordOf(cluster, await readableFacts(reads));
+  const resolved = filterComponents(assumed, expectedComponentFilter({ ...assumed, deploymentRecord }));
   let sentence: string | null = null;
   await collection.attempt(null, 'verdict', async () => {
     reads = await observeWithoutMetadata(reads, options);

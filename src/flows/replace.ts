@@ -8,8 +8,9 @@ import { changeHostAddress } from '../inventory/text/change-address.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import { rewriteFile } from '../util/replace-file.js';
 import { decideHostReplacement } from './replace/decision.js';
+import { finishReplacement } from './replace/finish.js';
 import { reconcileReplacement } from './replace/restore-quorum.js';
-import { verifyDeployedTier, type DeployResult } from './provision/result.js';
+import type { DeployResult } from './provision/result.js';
 import { SKIP_UNREACHABLE, withConnections } from '../run/connections.js';
 import type { ClusterChangeOptions } from '../run/reconcile/locked-run.js';
 import { observeCluster } from '../run/observe.js';
@@ -43,12 +44,7 @@ export async function replace(options: ReplaceOptions): Promise<Outcome<DeployRe
       );
     const participants = provisionParticipantsOf({});
     return withParticipants(run, participants, (current) =>
-      reconcileReplacement(
-        current,
-        host,
-        { decide: decideHostReplacement(host, participants), finish: verifyDeployedTier('storage') },
-        options,
-      ),
+      reconcileReplacement(current, host, { decide: decideHostReplacement(host, participants), finish: finishReplacement(host) }, options),
     );
   });
 }

@@ -1,16 +1,16 @@
 // start, stop, restart: controls services in dependency order.
-import { componentSpecs } from '../registry/specs.js';
 import type { FactsByHost } from '../model/facts.js';
 import { firstNonEmptyRefusals, refusal, type AppError } from '../errors/app-error.js';
 import type { ActionReport, Stage } from '../model/plan/action.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import type { Cluster, HostName } from '../model/cluster.js';
-import { isApplication } from '../model/queries/applications.js';
+import { deploymentName, isDeployed } from '../model/deployments.js';
 import { KAFKA_COMPONENT, placedInstancesOf } from '../model/queries/instances.js';
 import { checkDirsBeforeStart } from '../plan/refusals/directories.js';
 import { electionStagesAfter } from '../plan/preferred-election.js';
 import { planRestart, planStart, planStop } from '../plan/services.js';
-import { launchedComponentFilter, dropUnreachableHosts, filterComponents, componentTierFilter } from '../plan/component-filter.js';
+import { expectedComponentFilter, dropUnreachableHosts, filterComponents } from '../plan/component-filter.js';
+import { isStreamingComponent } from '../plan/deployment-record.js';
 import type { ClusterChangeOptions } from '../run/reconcile/locked-run.js';
 import type { ClusterObservation } from '../run/observe.js';
 import type { Outcome } from '../run/options.js';
@@ -28,6 +28,8 @@ export interface ServiceControlResult {
   readonly actions: readonly ActionReport[];
   /** Targeted hosts that were skipped because they are unreachable. */
   readonly unreachable: readonly HostName[];
+  /** The launched services that `start` or `restart` has not found on their hosts, as `HOST/COMPONENT`; absent if there are none. */
+  readonly missing?: readonly string[];
 }
 
 export interface ServiceControlOptions extends ClusterChangeOptions {
@@ -44,7 +46,7 @@ function notInstalledErrors(stages: readonly Stage[], facts: FactsByHost): reado
     .flatMap(({ actions }) => actions)
     .find(({ kind, host, component }) => kind === 'service-start' && facts.get(host)?.services[component]?.state === 'absent');
   if (absent === undefined) return [];
-  const command = componentTierFilter(componentSpecs, 'streaming')(absent.component) ? 'launch' : 'provision';
+  const command = isStreamingComponent(absent.component) ? 'launch' : 'provision';
   return refusal('NOT_READY', `${absent.component} is not installed on ${absent.host}.`, {
     where: { host: absent.host },
     todo: [`Run "fams-ops ${command}" to install and start the missing services.`],
@@ -57,10 +59,10 @@ function planOf({ verb, limit, components }: ServiceRequest, resolved: ResolvedC
   const chosen = hostAndComponentFilter(limit, components);
   if (verb === 'restart') return planRestart(resolved, facts, chosen, components);
   if (verb === 'stop') return planStop(resolved, facts, chosen);
-  // An application that has finished, or was never launched, starts only if it is named.
+  // A finished application starts only if it is named. Nor may a service that only `launch` can install keep Kafka from starting.
   const starts = planStart(resolved, facts, (instance) => {
     const service = facts.get(instance.host.name)?.services[instance.component];
-    const isIdle = isApplication(instance.component) && (service?.isFinished === true || service?.state === 'absent');
+    const isIdle = isStreamingComponent(instance.component) && (service?.isFinished === true || service?.state === 'absent');
     return chosen(instance) && (!isIdle || components.length > 0);
   });
   return [...starts, ...featureStartStagesOf(resolved, facts, components)];
@@ -82,7 +84,7 @@ function stopConfirmationOf(
 export const decideServiceActions =
   (request: ServiceRequest) =>
   ({ resolved, facts }: ClusterObservation): ReconcileDecision => {
-    const isExpected = launchedComponentFilter(componentSpecs, facts.values());
+    const isExpected = expectedComponentFilter(resolved);
     const chosen = dropUnreachableHosts(
       filterComponents(resolved, (component) => isExpected(component) || request.components.includes(component)),
       facts,
@@ -93,11 +95,36 @@ export const decideServiceActions =
     return { stages: [...stages, ...elections], notes: [], refusals, ...stopConfirmationOf(request, resolved), stopsAreTemporary: true };
   };
 
-function buildResult({ actions }: ApplyResult, { cluster, skippedHosts, options }: Run): Outcome<ServiceControlResult> {
+function missingServicesOf({ observation, lockedPlan }: ApplyResult, { verb, limit, components }: ServiceRequest): readonly string[] {
+  const observed = observation ?? lockedPlan?.observation;
+  if (observed === undefined || verb === 'stop' || components.length > 0) return [];
+  const { resolved, facts } = observed;
+  return resolved.placed
+    .map(({ instance }) => instance)
+    .filter(hostAndComponentFilter(limit, []))
+    .map(({ component, host }) => ({ component, host: host.name }))
+    .filter(
+      ({ component, host }) => isDeployed(resolved.deploymentRecord, component) && facts.get(host)?.services[component]?.state === 'absent',
+    )
+    .map(deploymentName);
+}
+
+function buildResult(
+  applied: ApplyResult,
+  { cluster, skippedHosts, options }: Run,
+  request: ServiceRequest,
+): Outcome<ServiceControlResult> {
+  const { actions } = applied;
+  const missing = missingServicesOf(applied, request);
   // With --limit, report no unreachable hosts: the named hosts were required to be reachable, and the others are not affected.
   const unreachable = options.limit.length > 0 ? [] : [...skippedHosts];
-  const complete = unreachable.length === 0;
-  const result = { changes: actions.filter(({ outcome }) => outcome === 'changed').length, actions, unreachable };
+  const complete = unreachable.length + missing.length === 0;
+  const result = {
+    changes: actions.filter(({ outcome }) => outcome === 'changed').length,
+    actions,
+    unreachable,
+    ...(missing.length > 0 && { missing }),
+  };
   return { cluster: cluster.name, ok: complete, exitCode: complete ? 0 : 3, result };
 }
 
@@ -113,7 +140,7 @@ export function controlServices(options: ServiceControlOptions): Promise<Outcome
   };
   // An election is what goes on without the hosts that are down, so they do not make it partial.
   const finish = (applied: ApplyResult, run: Run): Outcome<ServiceControlResult> =>
-    buildResult(applied, options.electsLeaders === true ? { ...run, skippedHosts: new Set() } : run);
+    buildResult(applied, options.electsLeaders === true ? { ...run, skippedHosts: new Set() } : run, options);
   return withCommandRun({ command: verb, subject: components, installs: null, validate, hostPolicy: SKIP_UNREACHABLE }, options, (run) =>
     withParticipants(run, participants, (current) => reconcile(current, { decide, finish }, { ...options, planOnly: false })),
   );

@@ -32,7 +32,7 @@ export async function adjustToOldCopy(reads: ClusterReadCache, options: OldCopyO
   );
   if (newer.length + code.length === 0) return reads;
   const withHosts = withDeployedHosts(resolved, facts, tiers);
-  const installed = tiers.includes('streaming') ? withInstalledApplications(withHosts, facts) : withHosts;
+  const installed = tiers.includes('streaming') ? withInstalledApplications(withHosts, facts, resolved.deploymentRecord) : withHosts;
   const cluster = newer.length > 0 ? await withDeployedAccess(installed, reads) : installed;
   const deployedCode = Object.fromEntries(code.flatMap(({ bundles }) => Object.entries(bundles)));
   const adjusted = await resolveAgain(reads, cluster, { ...declaredSoftwareVersions(cluster), ...resolved.bundles, ...deployedCode });

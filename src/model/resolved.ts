@@ -1,6 +1,7 @@
 // Desired and observed state combined: every instance with its actual id, its actual Java and its layout.
 import type { ComponentName } from './cluster.js';
 import type { DeploymentTier, ComponentSpec, Instance, Layout, ResolvedInstances, DeployedConfig } from './component.js';
+import type { DeploymentRecord } from './deployments.js';
 import type { FactsByHost } from './facts.js';
 import type { FeatureResources } from './feature-resources.js';
 import type { ClusterMetadata, ReadResult } from './observed.js';
@@ -13,6 +14,8 @@ export interface ResolvedCluster extends ResolvedInstances {
   /** In start order. */
   readonly components: readonly ComponentName[];
   readonly placed: readonly PlacedInstance[];
+  /** Empty if the hosts have not been read. */
+  readonly deploymentRecord: DeploymentRecord;
   /** Read it with `featureResourcesOf`. */
   readonly featureResources?: FeatureResources;
 }

@@ -1,7 +1,7 @@
 // Restricts a cluster to some of its components or hosts. The rest is not planned, waited for or checked.
 import type { Cluster, ComponentName } from '../model/cluster.js';
 import type { ComponentSpec, DeploymentTier } from '../model/component.js';
-import type { FactsByHost, HostFacts } from '../model/facts.js';
+import type { FactsByHost } from '../model/facts.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { isApplication } from '../model/queries/applications.js';
 import { assignedSpecs } from '../model/queries/instances.js';
@@ -36,14 +36,8 @@ export const isComponentName = (text: string): text is ComponentName => componen
 export const assignedRolesOf = (cluster: Cluster, tier: DeploymentTier): readonly ComponentName[] =>
   assignedSpecs({ cluster, specs: clusterSpecsOf(cluster) }).flatMap((spec) => (spec.tier === tier ? [spec.name] : []));
 
-/** Selects the components that should be running. Streaming components are included only once one of them is installed on a host. */
-export function launchedComponentFilter(
-  specs: readonly ComponentSpec[],
-  facts: Iterable<HostFacts>,
-): (component: ComponentName) => boolean {
-  const streaming = componentTierFilter(specs, 'streaming');
-  const isLaunched = [...facts].some(({ services }) =>
-    Object.entries(services).some(([component, service]) => streaming(component) && service.state !== 'absent'),
-  );
-  return (component) => isLaunched || !streaming(component);
-}
+/** Selects the components that should be running. The streaming tier is expected from its first launch until all of it is removed. */
+export const expectedComponentFilter =
+  ({ specs, deploymentRecord }: Pick<ResolvedCluster, 'specs' | 'deploymentRecord'>) =>
+  (component: ComponentName): boolean =>
+    deploymentRecord.deployments.length > 0 || !componentTierFilter(specs, 'streaming')(component);

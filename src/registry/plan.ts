@@ -1,5 +1,5 @@
 // Registry of what the features contribute without I/O. See "Add a feature" in docs/development/extending.md.
-import { codeRecordPath } from '../features/applications/model/code-record.js';
+import { codeRecordPath, recordedApplicationsOf } from '../features/applications/model/code-record.js';
 import { relocateApplications } from '../features/applications/model/placement.js';
 import { APPLICATION_CHANGES, APPLICATION_EFFECTS } from '../features/applications/plan/actions.js';
 import {
@@ -17,6 +17,8 @@ import { connectSpecsFor } from '../features/connect/plan/spec.js';
 import { MIRROR_TOPICS } from '../features/mirror/model/names.js';
 import { isMirroredTopic, MIRROR_CHANGES, MIRROR_EFFECTS, mirrorStatePathsOf, readMirrorState } from '../features/mirror/plan/hooks.js';
 import type { Cluster, Host } from '../model/cluster.js';
+import type { FactsByHost } from '../model/facts.js';
+import { isApplication } from '../model/queries/applications.js';
 import { HOT_LIST_CHANGES, HOT_LIST_EFFECTS } from '../features/streaming/index.js';
 import { monitorVariablesOf } from '../features/monitor/model/settings.js';
 
@@ -41,6 +43,13 @@ export const relocateFeatureRoles = relocateApplications;
 
 /** Takes away the roles that must not run in the state that the hosts report. */
 export const withoutSuspendedRoles = withoutApplicationsOnStandby;
+
+/** Whether a role must not run in that state, although it was launched. */
+export const isSuspendedRole = (component: string, cluster: Cluster, facts: FactsByHost): boolean =>
+  isApplication(component) && readMirrorState(cluster, facts).mirror?.record?.role === 'standby';
+
+/** The roles that a release without a deployment record has launched at some time. */
+export const formerlyLaunchedRolesOf = recordedApplicationsOf;
 
 /** The fields of `ResolvedCluster` that come from those files. */
 export const readFeatureState = readMirrorState;

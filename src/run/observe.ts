@@ -3,14 +3,13 @@ import { generatedSecret } from '../apply/new-secret.js';
 import { KAFKA_COMPONENT, instanceHoldsData, placedInstancesOf, quorumMemberTitle, quorumMembersOf } from '../model/queries/instances.js';
 import { metadataOf } from '../model/queries/topics.js';
 import { metadata as metadataSource } from '../kafka/live.js';
-import { componentSpecs } from '../registry/specs.js';
 import { toAppError, type AppError } from '../errors/app-error.js';
 import { facts as factsSource } from '../model/checks/check.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import type { FactsByHost, HostFacts } from '../model/facts.js';
 import type { ClusterMetadata, ReadResult } from '../model/observed.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import { launchedComponentFilter, filterComponents } from '../plan/component-filter.js';
+import { expectedComponentFilter, filterComponents } from '../plan/component-filter.js';
 import { resolveCluster } from '../plan/resolve/resolve.js';
 import { deployedSecretHash } from '../plan/secret.js';
 import type { ClusterReadCache } from '../verify/reads.js';
@@ -97,7 +96,7 @@ async function resolveHosts(reads: ClusterReadCache, inputs: ClusterResolveInput
       facts,
       factErrors,
       resolved,
-      reads: reads.withResolved(filterComponents(resolved, launchedComponentFilter(componentSpecs, facts.values()))),
+      reads: reads.withResolved(filterComponents(resolved, expectedComponentFilter(resolved))),
     };
   };
   const first = resolveWith([]);

@@ -3,6 +3,7 @@ import type { CheckReport, Finding, RemedyCommand } from '../model/check.js';
 import { conditional, remedy } from '../model/checks/check.js';
 import type { Cluster, ComponentName, Host } from '../model/cluster.js';
 import type { DeploymentTier } from '../model/component.js';
+import { isDeployed } from '../model/deployments.js';
 import type { FactsByHost } from '../model/facts.js';
 import { isApplication } from '../model/queries/applications.js';
 import type { OldInventory, ResolvedCluster } from '../model/resolved.js';
@@ -36,13 +37,15 @@ export function newerInventoriesOf(resolved: ResolvedCluster, facts: FactsByHost
 
 /** Drops the roles and hosts that have been removed from these tiers, and takes the ports from the deployed configs. */
 export function withDeployedHosts(resolved: ResolvedCluster, facts: FactsByHost, tiers: readonly DeploymentTier[]): Cluster {
-  const { cluster, specs, placed } = resolved;
+  const { cluster, specs, placed, deploymentRecord } = resolved;
   const hosts = cluster.hosts.flatMap((host) => {
     const services = facts.get(host.name)?.services;
     const removed = specs.filter(({ name, tier, roster }) => {
       if (isApplication(name) || !host.roles.includes(name) || !tiers.includes(tier) || isServiceActive(services?.[name])) return false;
       if (roster !== null) return isUnlisted(host, nodeIdListsOf(name, cluster, facts));
-      return services?.[name]?.state === 'absent' || services?.[name]?.stoppedOnPurpose === true;
+      return tier === 'streaming'
+        ? !isDeployed(deploymentRecord, name, host.name)
+        : services?.[name]?.state === 'absent' || services?.[name]?.stoppedOnPurpose === true;
     });
     const roles = host.roles.filter((role) => !removed.some(({ name }) => name === role));
     const isNode = specs.some(({ name, roster }) => roster !== null && roles.includes(name));

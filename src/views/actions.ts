@@ -1,15 +1,16 @@
 import type { DestroyResult } from '../flows/destroy.js';
 import type { ServiceControlResult } from '../flows/services.js';
 import { formatTable } from './terminal/table.js';
-import { pluralize } from '../util/text.js';
+import { formatList, pluralize } from '../util/text.js';
 
-export function formatActionResults({ changes, actions, unreachable = [] }: Actions): string {
+export function formatActionResults({ changes, actions, unreachable = [], missing = [] }: Actions): string {
   const rows = actions.map((action) => [action.host, action.outcome ?? '', action.summary]);
   const skipped = unreachable.map((host) => `${host} is unreachable and was skipped.`);
-  return [...(rows.length > 0 ? [formatTable(rows)] : []), ...skipped, formatChangesApplied(changes)].join('\n');
+  const lost = missing.length === 0 ? [] : [`Launched, but no longer installed: ${formatList(missing, Infinity)}. Run "fams-ops launch".`];
+  return [...(rows.length > 0 ? [formatTable(rows)] : []), ...skipped, formatChangesApplied(changes), ...lost].join('\n');
 }
 
-type Actions = Pick<ServiceControlResult, 'changes' | 'actions'> & Partial<Pick<ServiceControlResult, 'unreachable'>>;
+type Actions = Pick<ServiceControlResult, 'changes' | 'actions'> & Partial<Pick<ServiceControlResult, 'unreachable' | 'missing'>>;
 
 export function formatDestroyResult({ changes, actions, notes, dataKept }: DestroyResult): string {
   const kept = dataKept ? ['The data directories and their identity files were kept. Use --data to delete them.'] : [];

@@ -13,6 +13,7 @@ import { instancesPlacedOnHost } from '../../verify/preflight/hosts.js';
 import { buildHostFactsRequest, optionalFiles } from '../../plan/resolve/resolve.js';
 import type { DiagArchiveBuilder } from './collection.js';
 import { diagnosticQueries, type DiagnosticQuery } from '../../kafka/live.js';
+import { deploymentRecordPath } from '../../plan/deployment-record.js';
 import { appliedInventoriesPath } from '../../plan/applied-inventories.js';
 import { isApplication } from '../../model/queries/applications.js';
 
@@ -64,6 +65,7 @@ function addFacts(archive: DiagArchiveBuilder, context: HostDiagContext, facts: 
   const optional = [
     ...instancesPlacedOnHost(context.resolved, context.host.name).flatMap(({ layout }) => optionalFiles(layout)),
     appliedInventoriesPath(context.resolved.cluster, context.host),
+    deploymentRecordPath(context.resolved.cluster, context.host),
   ];
   const isApplicationRecord = (path: string): boolean => path.startsWith(`${base}run/`) && isApplication(basename(path));
   const absent = buildHostFactsRequest(context.resolved, context.host).files.filter(

@@ -1,8 +1,7 @@
 // Tells before Kafka is installed what would keep `launch` from working.
 import type { AppError } from '../../errors/app-error.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { filterComponents, launchedComponentFilter } from '../../plan/component-filter.js';
-import { componentSpecs } from '../../registry/specs.js';
+import { expectedComponentFilter, filterComponents } from '../../plan/component-filter.js';
 import type { ObservationWithReadCache } from '../../run/observe.js';
 import type { ReconcileDecision } from '../../run/reconcile/reconcile.js';
 import type { Run } from '../../run/run.js';
@@ -17,8 +16,8 @@ export async function launchWarnings(
   observed: ObservationWithReadCache,
   run: Run,
 ): Promise<readonly string[]> {
-  const { resolved, facts } = observed;
-  const isLaunched = launchedComponentFilter(componentSpecs, facts.values());
+  const { resolved } = observed;
+  const isLaunched = expectedComponentFilter(resolved);
   const pending = filterComponents(resolved, (component) => !isLaunched(component));
   const isRefused = decision.refusals.length > 0 || (decision.blockers ?? []).length > 0;
   if (pending.placed.length === 0 || isRefused || !decision.stages.some(({ actions }) => actions.some(changesHost))) return [];

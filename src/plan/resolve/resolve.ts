@@ -20,6 +20,9 @@ import { featureSecretPathsOf, featureStatePathsOf, readFeatureState, withoutSus
 import { mostFrequent } from '../../util/collections.js';
 import { caKeyFilesOf } from '../../model/membership.js';
 import { appliedInventoriesPath } from '../applied-inventories.js';
+import { deploymentRecordOf, deploymentRecordPath } from '../deployment-record.js';
+import { NO_DEPLOYMENTS } from '../../model/deployments.js';
+import { isApplication } from '../../model/queries/applications.js';
 import { damageRecordPath } from '../../model/corruption.js';
 
 type Bundles = Readonly<Record<string, SoftwareArchiveIdentity>>;
@@ -55,10 +58,11 @@ export function resolveCluster(
 ): ResolvedCluster {
   const cluster = withoutSuspendedRoles(declared, facts);
   const assumed = resolveClusterOffline(cluster, bundles);
-  const specs = clusterSpecsOf(
-    cluster,
-    [...facts.values()].flatMap(({ applications = [] }) => applications),
-  );
+  const record = deploymentRecordOf(cluster, facts);
+  const specs = clusterSpecsOf(cluster, [
+    ...[...facts.values()].flatMap(({ applications = [] }) => applications),
+    ...record.deployments.map(({ component }) => component).filter(isApplication),
+  ]);
   const unreachable = new Set(cluster.hosts.map(({ name }) => name).filter((name) => !facts.has(name)));
   throwIfRefused(checkClusterName(assumed, facts));
   const recorded = new Map(specs.map((spec) => [spec, readNodeIdentities(assumed, spec, facts)]));
@@ -76,7 +80,7 @@ export function resolveCluster(
     ...(ids.get(spec.name)?.get(host.name) ?? NO_ID),
     ...javaOf(cluster, host, bundles, facts.get(host.name)),
   });
-  return placeInstances(cluster, specs, { bundles, secret, trust }, detailsOf, facts);
+  return placeInstances(cluster, specs, { bundles, secret, trust }, detailsOf, facts, record);
 }
 
 /** Node ids from the deployed configs. They apply to hosts whose data directories have no identity file. */
@@ -97,6 +101,7 @@ function placeInstances(
   given: Pick<ResolvedInstances, 'bundles' | 'secret' | 'trust'>,
   detailsOf: (spec: ComponentSpec, host: Host) => InstanceDetails,
   facts: FactsByHost = new Map(),
+  deploymentRecord = NO_DEPLOYMENTS,
 ): ResolvedCluster {
   const ordered = sortByStartOrder(specs);
   const drafts = ordered.flatMap((spec) =>
@@ -115,7 +120,14 @@ function placeInstances(
     const layout = layouts[i] ?? layoutOf(spec, instance, instances);
     return { instance, layout, ...deployedConfigsOf(facts.get(instance.host.name), spec, layout) };
   });
-  return Object.freeze({ ...instances, specs, components: ordered.map((spec) => spec.name), placed, ...readFeatureState(cluster, facts) });
+  return Object.freeze({
+    ...instances,
+    specs,
+    components: ordered.map((spec) => spec.name),
+    placed,
+    deploymentRecord,
+    ...readFeatureState(cluster, facts),
+  });
 }
 
 /** The component's own software comes first, and Java last. */
@@ -204,6 +216,7 @@ export function buildHostFactsRequest(
       ]),
       famsOpsVersionPath(assumed.cluster, host),
       appliedInventoriesPath(assumed.cluster, host),
+      deploymentRecordPath(assumed.cluster, host),
       ...featureStatePathsOf(assumed.cluster, host),
     ],
     dirs: all((layout) => layout.dirs.map((dir) => dir.path)),

@@ -112,7 +112,7 @@ export async function withInventoryRecorded<T>(
   const { user, machine } = await run.dependencies.holder(run.command);
   const entry = { tier, digest: own.digest, at: new Date(medianHostTime(facts)).toISOString(), by: `${user}@${machine}`, origin };
   const text = formatAppliedInventories(applied, kind === 'applied' ? (applied.findLast((one) => one.tier === tier) ?? entry) : entry);
-  const write = (hosts: readonly Host[]): Promise<void> =>
+  const write = (hosts: readonly Host[]): Promise<unknown> =>
     writeUnplannedFiles(hosts, (host) => ({ path: appliedInventoriesPath(cluster, host), text }), context);
   const isInstalled = (host: Host): boolean => facts.get(host.name)?.dirs[`${baseDirOf(cluster, host)}/conf`]?.kind === 'dir';
   const { limit } = run.options;

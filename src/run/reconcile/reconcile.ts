@@ -10,6 +10,7 @@ import type { Action, ActionReport, RiskName, Stage } from '../../model/plan/act
 import { mergeStartStages } from '../../plan/order.js';
 import { famsOpsUpgradeNotes, famsOpsDowngradeRefusal } from '../../plan/release.js';
 import { withDependencyGates } from '../../plan/readiness-gates.js';
+import { planRecordChange, withDeploymentsRecorded } from './deployments.js';
 import { firstStagesOf } from './first-stages.js';
 import { Confirmations, deletionRefusals, warningsOf, withPendingQuestions, type WarnedPlan } from './confirmations.js';
 import { awaitStartingBrokers, observeAfterBrokersStart } from './await-brokers.js';
@@ -182,7 +183,8 @@ async function decide<R extends object>(
   const decision = await reconciler.decide(observation, run, probing);
   throwIfRefused(decision.refusals, run.hasChanged);
   const firstStages = await firstStagesOf(decision.stages, decision.appliesTier === 'storage', observation);
-  const { stages, skipped } = applyHostLimit([...firstStages, ...decision.stages], run.options.limit);
+  const recordChange = planRecordChange({ ...decision, observation }, run);
+  const { stages, skipped } = applyHostLimit([...firstStages, ...decision.stages, ...recordChange.stages], run.options.limit);
   const live = liveOf(run);
   const { resolved } = observation;
   const gated = withDependencyGates(mergeStartStages(stages, resolved.specs), observation);
@@ -209,6 +211,7 @@ async function decide<R extends object>(
     stale: checkout.stale,
     warnings: [...checkout.warnings, ...(decision.warnings ?? [])],
     consequences: [...(await findConsequences(java.stages, observation, run)), ...(decision.consequences ?? [])],
+    consequencesIfStale: [...(decision.consequencesIfStale ?? []), ...recordChange.consequencesIfStale],
     skipped: skipped.map((action: Action) => ({ ...actionReportOf(action), outcome: 'skipped' })),
   };
 }
@@ -274,7 +277,6 @@ function applyPlan<R extends object>(
     signal,
     planLate: decideLate,
   };
-  return withInventoryRecorded(prepared, run, context, () =>
-    withToolVersionRecorded(stages, observation.facts, context, () => applyStages(stages, context)),
-  );
+  const apply = () => withToolVersionRecorded(stages, observation.facts, context, () => applyStages(stages, context));
+  return withDeploymentsRecorded(prepared, run, context, () => withInventoryRecorded(prepared, run, context, apply));
 }

@@ -3,6 +3,7 @@ import { hostBoot } from './boot.js';
 import { hostBundle } from './bundle.js';
 import { hostClock } from './clock.js';
 import { hostConfig } from './config.js';
+import { hostDeployments } from './deployments.js';
 import { hostDisk } from './disk.js';
 import { hostFiles } from './files.js';
 import { hostIdentity } from './identity.js';
@@ -24,6 +25,7 @@ export const hostChecks: readonly Check[] = [
   hostSsh,
   hostService,
   hostRoles,
+  hostDeployments,
   hostPeers,
   hostPorts,
   hostNames,

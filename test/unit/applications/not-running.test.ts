@@ -7,7 +7,8 @@ import type { MirrorRecord } from '../../../src/features/mirror/model/state.js';
 import { facts as factsSource } from '../../../src/model/checks/check.js';
 import { buildCheckEvidence, perHostEvidenceEntry } from '../../../src/model/checks/evidence.js';
 import type { FactsByHost, ServiceFacts } from '../../../src/model/facts.js';
-import { filterComponents, launchedComponentFilter } from '../../../src/plan/component-filter.js';
+import { expectedComponentFilter, filterComponents } from '../../../src/plan/component-filter.js';
+import { deploymentRecordOf } from '../../../src/plan/deployment-record.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
 import { hostService } from '../../../src/verify/checks/service.js';
 import { evaluateChecks } from '../../../src/verify/judge.js';
@@ -33,7 +34,10 @@ describe('an application that runs nowhere', () => {
     const peer = { name: 'peer', clusterId: 'id', inventory: 'peer.yaml' };
     const mirror = { record: { role, epoch, phase: null, peer, topics: [], denied: [], takeover: [] }, revision: 1, outdated: [] };
     const own = role === 'standby' ? resolveClusterFromInventory(withoutApplicationRoles(cluster)) : resolved;
-    const launched = filterComponents({ ...own, mirror }, launchedComponentFilter(own.specs, facts.values()));
+    const launched = filterComponents(
+      { ...own, mirror },
+      expectedComponentFilter({ ...own, deploymentRecord: deploymentRecordOf(own.cluster, facts) }),
+    );
     const reads = new Map([...facts].map(([host, value]) => [host, { ok: true, value } as const]));
     const evidence = buildCheckEvidence([perHostEvidenceEntry(factsSource, reads)]);
     const checks = evaluateChecks([hostService, ...applicationChecks], { evidence, ms: {} }, launched);

@@ -1,7 +1,8 @@
 // The record of where each application's deployed code came from. Every host has a copy, and no service watches it.
 import { z } from 'zod';
-import type { Cluster, Host } from '../../../model/cluster.js';
+import type { Cluster, ComponentName, Host } from '../../../model/cluster.js';
 import type { FactsByHost } from '../../../model/facts.js';
+import { applicationComponentOf } from '../../../model/queries/applications.js';
 import { hostDirsOf } from '../../../service-files/paths.js';
 import { tryParseJson } from '../../../util/json.js';
 import { textOnHost } from './state.js';
@@ -40,6 +41,9 @@ export function deployedCodeOf(cluster: Cluster, facts: FactsByHost): ReadonlyMa
   });
   return new Map(entries.toSorted((a, b) => a.sequence - b.sequence).map((entry) => [entry.name, entry]));
 }
+
+export const recordedApplicationsOf = (cluster: Cluster, facts: FactsByHost): readonly ComponentName[] =>
+  [...deployedCodeOf(cluster, facts).keys()].map(applicationComponentOf);
 
 export function formatCodeRecord(deployed: ReadonlyMap<string, DeployedCode>, updates: readonly CodeOrigin[]): string {
   const entries = new Map(deployed);

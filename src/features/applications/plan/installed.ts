@@ -1,5 +1,6 @@
 // Describes applications from the files on their hosts, for an inventory that lacks them or is old. The result is never deployed.
 import type { Cluster, Host } from '../../../model/cluster.js';
+import { isDeployed, type DeploymentRecord } from '../../../model/deployments.js';
 import type { FactsByHost, ServiceFacts } from '../../../model/facts.js';
 import { applicationComponentOf, applicationNameOf } from '../../../model/queries/applications.js';
 import { isServiceActive } from '../../../service-files/actions.js';
@@ -89,11 +90,14 @@ export function clusterOfInstalled({ application, storage }: InstalledApplicatio
   return { ...rest, ...(own !== undefined && { sparkStorage: own }) };
 }
 
-/** Replaces the declared applications with the installed ones. One whose host cannot be read stays as declared. */
-export function withInstalledApplications(cluster: Cluster, facts: FactsByHost): Cluster {
+/** Replaces the declared applications with the installed ones. One that was launched, and that no host shows, stays as declared. */
+export function withInstalledApplications(cluster: Cluster, facts: FactsByHost, record: DeploymentRecord): Cluster {
   const installed = installedApplicationsOf(cluster, facts).map(({ application }) => application);
   const unread = applicationsOf(cluster).filter(
-    ({ name, host }) => !facts.has(host) && cluster.hosts.some((one) => one.name === host) && !installed.some((one) => one.name === name),
+    ({ name, host }) =>
+      isDeployed(record, applicationComponentOf(name), host) &&
+      cluster.hosts.some((one) => one.name === host) &&
+      !installed.some((one) => one.name === name),
   );
   return withApplications(cluster, [...installed, ...unread]);
 }

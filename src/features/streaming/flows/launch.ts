@@ -74,8 +74,10 @@ const streamingTierOf = ({ resolved }: ClusterObservation, only?: Run['only']): 
 const decideWith =
   (participant: LaunchParticipant) =>
   async (observation: ObservationWithReadCache, run: Run, probing: boolean): Promise<ReconcileDecision> => {
-    // The last application may have been removed from the inventory, and still be on its host.
-    if (run.only === undefined && !observation.resolved.components.some(isApplication)) requireStreamingRoles(run.cluster);
+    // The last service may have been removed from the inventory, and still be on its host or in the record.
+    const { components, deploymentRecord } = observation.resolved;
+    if (run.only === undefined && !components.some(isApplication) && deploymentRecord.deployments.length === 0)
+      requireStreamingRoles(run.cluster);
     const decision = decideLaunch(observation, run);
     if (decision.refusals.length > 0) return decision;
     const { metadata, resolved } = observation;

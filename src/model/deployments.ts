@@ -1,0 +1,25 @@
+// What `launch` has started and nothing has removed. The health checks expect all of it, whatever the hosts still have.
+import type { ComponentName, HostName } from './cluster.js';
+
+/** One instance of a component of the streaming tier. */
+export interface Deployment {
+  readonly component: ComponentName;
+  readonly host: HostName;
+  /** Set while it is known only from the files of a release that kept no record. */
+  readonly isAdopted?: true | undefined;
+}
+
+export interface DeploymentRecord {
+  /** Orders the copies, and is raised under the cluster lock. 0 if no host has a copy. */
+  readonly sequence: number;
+  readonly deployments: readonly Deployment[];
+  /** The hosts whose copy cannot be read, if the other copies are no majority. A newer record may then have been missed. */
+  readonly damaged: readonly HostName[];
+}
+
+export const NO_DEPLOYMENTS: DeploymentRecord = { sequence: 0, deployments: [], damaged: [] };
+
+export const deploymentName = ({ host, component }: Deployment): string => `${host}/${component}`;
+
+export const isDeployed = ({ deployments }: Pick<DeploymentRecord, 'deployments'>, component: ComponentName, host?: HostName): boolean =>
+  deployments.some((one) => one.component === component && (host === undefined || one.host === host));
