@@ -22,6 +22,7 @@ import { INTERNAL_FEATURE_TOPICS, isCreatedByFeature } from './plan.js';
 import { checkpointSourcesOf, findUnsavedCheckpoints } from '../features/applications/flows/backup.js';
 import { checkpointsOf, isStandby } from '../features/applications/flows/checkpoints.js';
 import { failoverParticipantOf } from '../features/applications/flows/failover.js';
+import { memberCheckpointsOf } from '../features/applications/flows/failover/member.js';
 import { findApplicationOfGroup } from '../features/applications/flows/group-owner.js';
 import { planCheckpointRestores } from '../features/applications/flows/restore.js';
 import type { FailoverParticipantOf } from '../features/mirror/flows/failover/participant.js';
@@ -74,7 +75,7 @@ export const featureLeftoversOf = abandonedByConnectors;
 
 /** Carries state that belongs with the mirrored topics to the new primary. */
 export const failoverFeatureOf: FailoverParticipantOf = (target, source) =>
-  failoverParticipantOf(checkpointsOf(target), source === null ? [] : checkpointsOf(source));
+  failoverParticipantOf(memberCheckpointsOf(target), source === null ? [] : memberCheckpointsOf(source));
 
 export const findGroupOwner = findApplicationOfGroup;
 

@@ -4,7 +4,7 @@
 # is_application_data BASE PATH
 is_application_data() {
   case ${2#"$1"/} in
-    run/app-*.kept | run/app-*.checkpoint | run/app-*.reset | run/app-*.changes | run/app-*.queries) exists "$2" ;;
+    run/app-*.kept | run/app-*.checkpoint | run/app-*.reset | run/app-*.changes | run/app-*.queries | run/app-*.failovers) exists "$2" ;;
     # The launcher puts symbolic links into a working directory. One that cannot be searched may have files.
     spark/applications/* | submitted/home/*) [ -e "$2" ] && [ -n "$(find -H "$2" -type f 2>&1 | head -n 1)" ] ;;
     *) return 1 ;;

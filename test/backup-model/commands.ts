@@ -157,7 +157,7 @@ export class Commands {
       isLegacy: cluster.isLegacy,
       internalTopics: [],
       participant: this.participant,
-      ...(!isForeign && { checkpoints: this.applications(send).map(checkpointSourceOf) }),
+      ...(!isForeign && { checkpoints: this.applications(send).map((one) => checkpointSourceOf(one, admin)) }),
       // A foreign cluster's metadata has no configs.
       metadata: async () => {
         const metadata = await admin.metadata();

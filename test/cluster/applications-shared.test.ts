@@ -6,6 +6,7 @@ import { CARELESS_TOTALS_FILES, LEAKS } from '../support/applications/careless.j
 import { crawlSparkUis, expectMasked, expectOnlyExecutorLogs, SECRET, SECRET_WORD } from '../support/applications/spark-uis.js';
 import { expectExactTotals, sendOrders, TOTALS, TOTALS_INVENTORY, writeBesideInventory } from '../support/applications/totals.js';
 import { describeCluster, type ClusterOptions } from '../support/bed/cluster-fixture.js';
+import { Fams } from '../support/bed/fams.js';
 import { hostsWith } from '../support/bed/inventory.js';
 import { addressOf } from '../support/bed/bed.js';
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
@@ -47,6 +48,23 @@ for (const [title, storage] of Object.entries(STORAGES)) {
       await fams.succeed('launch');
       await expectExactTotals(kcat);
       expect((await faults.commands(1)).concat(await faults.commands(2)).filter((command) => command.includes(S3.secretKey))).toEqual([]);
+    });
+
+    it('keeps its checkpoint through a restore drill with the same name and storage', async () => {
+      const backup = join(bed.home, 'drill-backup');
+      const drill = new Fams(bed, 'drill');
+      const hosts = [{ address: 3, roles: ['controller', 'kafka', 'spark-master', 'spark-worker'] }];
+      drill.baseInventory = [...fams.baseInventory, { hosts, applications: [{ ...TOTALS, cores: 1 }] }];
+      drill.env = fams.env;
+      await Promise.all([bed.boot(3), drill.writeInventory(), fams.succeed('backup', backup)]);
+      await drill.succeed('provision');
+      // Only the launcher reaches S3.
+      if (isS3) await drill.succeed('restore', backup, '--yes');
+      else expect((await drill.fail(5, 'RISK_REFUSED', 'restore', backup, '--yes')).what).toContain('of another cluster is using');
+      if (!isS3) await drill.succeed('applications', 'reset', 'totals', '--yes');
+      expect((await drill.fail(1, 'NOT_READY', 'launch')).what).toContain('is in use by another Kafka cluster');
+      await bed.kill(3);
+      await expectExactTotals(kcat);
     });
 
     it('shows its secrets on no web page and in no served log', async () => {

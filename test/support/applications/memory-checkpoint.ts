@@ -89,6 +89,9 @@ export function memoryCheckpointOf(host: MemoryHost, connection: HostConnection)
   const site: CheckpointSite = {
     host: 'n1',
     location: host.location,
+    isShared: false,
+    locationOf: (place) => place,
+    activityAt: () => Promise.resolve(null),
     chosen: () => send(() => ({ start: '', at: 0 })),
     read: () => send(() => read(host)),
     copy: copyFrom(host, connection),
@@ -107,11 +110,15 @@ export function memoryCheckpointOf(host: MemoryHost, connection: HostConnection)
   return {
     name: APPLICATION,
     mayHaveQueries: true,
+    program: null,
+    isCache: false,
     isWorking: false,
     isScheduled: false,
     isHostReachable: true,
     current: site,
     next: site,
-    markOutdated: () => send(markOutdated),
+    markOutdated: () => send(markOutdated).then(() => true),
+    // The other hosts record it, so it needs no connection to this one.
+    countFailover: () => Promise.resolve(markOutdated()),
   };
 }

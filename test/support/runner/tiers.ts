@@ -45,6 +45,7 @@ export const TIERS: Readonly<Record<Tier, readonly string[]>> = {
     'ssh/connection-pool',
     'ssh/openssh-master',
     'ssh/session-failures',
+    'unit/applications/program-state',
     'unit/applications/software/driver',
     'unit/applications/software/packages',
     'unit/applications/software/wheels',

@@ -31,6 +31,8 @@ import { probePartitions } from '../../../src/kafka/live/probe.js';
 const NOW = '2026-01-02T00:00:00Z';
 const LONG_AGO = '2026-01-01T00:00:00Z';
 const TIERS = ['storage', 'streaming'] as const;
+const NO_KAFKA = { groups: () => expect.unreachable(), log: { ids: () => expect.unreachable() } };
+
 const NO_HOSTS: LiveCluster = {
   session: (host) => {
     throw new Error(`asked ${host}`);
@@ -207,7 +209,7 @@ it.each([undefined, '/mnt/shared', { url: 's3a://bucket/spark', accessKeyEnv: 'A
       copy.hosts.slice(1, 2).map((host) => checkpointOf(one.application, clusterOfInstalled(one, copy), host)),
     );
     expect(found).toEqual(deployedApplicationsOf(resolve(last), facts).map(({ checkpoint }) => checkpoint));
-    const [source] = checkpointSourcesOf({ resolved: resolve(copy), facts, live: NO_HOSTS });
+    const [source] = checkpointSourcesOf({ resolved: resolve(copy), facts, live: NO_HOSTS }, NO_KAFKA);
     await expect(source?.plan({ topics: [], exclude: [] })).rejects.toThrow('asked 10.0.0.2');
   },
 );

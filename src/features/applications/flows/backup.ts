@@ -1,55 +1,64 @@
 // The applications' part in `backup`: which checkpoints it saves, and what it says of the others.
-import type { CheckpointBackup, CheckpointSource } from '../../backup/flows/participants.js';
-import type { TopicCopy } from '../../backup/model/manifest.js';
+import type { CheckpointBackup, CheckpointSource, GroupReader } from '../../backup/flows/participants.js';
 import { AppError } from '../../../errors/app-error.js';
 import { isSelected, type TopicSelection } from '../../../model/queries/topic-patterns.js';
-import { formatList } from '../../../util/text.js';
 import { afterMoves } from '../model/changes.js';
-import type { ApplicationCheckpoint, CheckpointCopy, CheckpointDescription } from '../model/checkpoint.js';
+import type { ApplicationCheckpoint, CheckpointCopy } from '../model/checkpoint.js';
 import { EARLIER_LAUNCHER, ONLY_STRUCTURED_QUERIES } from '../model/consequences.js';
 import { applicationPathsOf } from '../model/paths.js';
 import { isOnDisk } from '../model/places.js';
-import { offsetsIn } from '../model/queries.js';
+import { offsetsIn, recordedQueriesOf } from '../model/queries.js';
+import { applicationsOf, usesSpark } from '../model/settings.js';
 import { parseApplicationState, textOnHost, writtenBesidesCheckpoints } from '../model/state.js';
+import { describeUncovered, lostCheckpointError, skipped } from './backup/outcomes.js';
+import { planProgramBackup } from './backup/program.js';
 import { checkpointsOf, isStandby, type ObservedHosts } from './checkpoints.js';
 import { clusterOfInstalled, installedApplicationsOf } from '../plan/installed.js';
 import { applicationOfPrincipal, certificateNameOf } from '../model/principals.js';
 import { hasLauncherOffsets } from './group-owner.js';
 import type { KafkaAdmin } from '../../../model/kafka-admin.js';
 
-const skipped = (...notes: readonly string[]): CheckpointBackup => ({ read: null, notes, uncoveredBy: () => null });
-
 /** The inventory may be an old one, so the hosts decide which applications there are, and where their checkpoints are. */
-export function checkpointSourcesOf(observed: ObservedHosts): readonly CheckpointSource[] {
+export function checkpointSourcesOf(observed: ObservedHosts, kafka: GroupReader): readonly CheckpointSource[] {
   const { resolved, facts } = observed;
   const { cluster } = resolved;
   const declared = checkpointsOf(observed);
-  const sources = new Map(declared.map((one) => [one.name, checkpointSourceOf(one)]));
+  const sourceOf = (one: ApplicationCheckpoint): CheckpointSource => withWrittenFiles(checkpointSourceOf(one, kafka), one, observed);
+  const sources = new Map(declared.map((one) => [one.name, sourceOf(one)]));
   const all = installedApplicationsOf(cluster, facts);
   for (const installed of all) {
     const { name, host } = installed.application;
     const site = declared.find((one) => one.name === name)?.current;
     // While its own host cannot be read, a copy on another one may be outdated.
     if (site !== undefined && (!facts.has(site.host) || !installed.hasSettings)) continue;
-    const [checkpoint] = checkpointsOf({ ...observed, resolved: { ...resolved, cluster: clusterOfInstalled(installed, cluster) } });
+    const others = applicationsOf(cluster).filter((other) => other.name !== name);
+    const asInstalled = { ...clusterOfInstalled(installed, cluster), applications: [installed.application, ...others] };
+    const [checkpoint] = checkpointsOf({ ...observed, resolved: { ...resolved, cluster: asInstalled } });
     sources.set(
       name,
       checkpoint !== undefined && installed.hasSettings
-        ? checkpointSourceOf(checkpoint)
+        ? sourceOf(checkpoint)
         : unreadable(name, `This inventory lacks it, and its settings on ${host} cannot be read`),
     );
   }
-  return isStandby(observed)
-    ? [...sources.keys()].map(onStandby)
-    : [...sources.values()].map((source) => withWrittenFiles(source, observed));
+  return isStandby(observed) ? [...sources.keys()].map(onStandby) : [...sources.values()];
 }
 
 /** A restored checkpoint continues in an empty table if the table was lost with the host. */
-function withWrittenFiles(source: CheckpointSource, { resolved: { cluster }, facts }: ObservedHosts): CheckpointSource {
+function withWrittenFiles(
+  source: CheckpointSource,
+  { program, isCache }: ApplicationCheckpoint,
+  { resolved: { cluster }, facts }: ObservedHosts,
+): CheckpointSource {
   const { application } = source;
-  const notes = cluster.hosts.flatMap((host) => {
+  if (isCache) return source;
+  const unsaved = cluster.hosts.flatMap((host) => {
     const { state, work } = applicationPathsOf(application, cluster, host);
     const written = writtenBesidesCheckpoints(parseApplicationState(textOnHost(facts.get(host.name), state) ?? ''), work);
+    if (program !== null)
+      return written?.code === undefined
+        ? []
+        : `The files that application ${application} has written beside its code on ${host.name} are not saved: ${written.code}. Have it write them to FAMS_OPS_CHECKPOINT, or set "state: cache".`;
     const names = [written?.work, written?.code].flatMap((one) => one ?? []).join(', ');
     return names === ''
       ? []
@@ -59,7 +68,8 @@ function withWrittenFiles(source: CheckpointSource, { resolved: { cluster }, fac
     application,
     plan: async (selection) => {
       const planned = await source.plan(selection);
-      return { ...planned, notes: [...planned.notes, ...notes] };
+      const { notes, missing = [] } = planned;
+      return { ...planned, ...(program === null ? { notes: [...notes, ...unsaved] } : { missing: [...missing, ...unsaved] }) };
     },
   };
 }
@@ -71,7 +81,9 @@ export async function findUnsavedCheckpoints({ cluster }: ObservedHosts['resolve
   for (const principal of managedUsers) {
     const name = applicationOfPrincipal(principal);
     if (name === undefined || cluster.hosts.some((host) => principal.endsWith(certificateNameOf(name, host)))) continue;
-    if (await hasLauncherOffsets(name, { admin }))
+    const declared = applicationsOf(cluster).find((one) => one.name === name);
+    const mayHaveFiles = declared === undefined || (!usesSpark(declared) && declared.state !== 'cache');
+    if (mayHaveFiles || (await hasLauncherOffsets(name, { admin })))
       problems.push(
         `The checkpoint of application ${name} is not saved, because it was last launched on a host that this inventory lacks.`,
       );
@@ -89,25 +101,34 @@ const unreadable = (application: string, reason: string): CheckpointSource => ({
   plan: () => Promise.reject(new AppError('NOT_READY', `${reason}. Update the inventory.`, { todo: [] })),
 });
 
-export const checkpointSourceOf = (application: ApplicationCheckpoint): CheckpointSource => ({
+export const checkpointSourceOf = (application: ApplicationCheckpoint, kafka: GroupReader): CheckpointSource => ({
   application: application.name,
-  plan: (selection) => planBackup(application, selection),
+  plan: async (selection) => {
+    const { program, isCache, mayHaveQueries } = application;
+    if (isCache && !mayHaveQueries) return skipped();
+    return program === null ? planBackup(application, selection) : planProgramBackup(application, program, selection, kafka);
+  },
 });
 
-async function planBackup({ name, mayHaveQueries, current }: ApplicationCheckpoint, selection: TopicSelection): Promise<CheckpointBackup> {
-  const unsupported = `Any state of application ${name} in ${current.location} is not saved, and would be lost with that directory: ${ONLY_STRUCTURED_QUERIES}.`;
-  if (!mayHaveQueries) return skipped(unsupported);
+async function planBackup(
+  { name, mayHaveQueries, isCache, current }: ApplicationCheckpoint,
+  selection: TopicSelection,
+): Promise<CheckpointBackup> {
+  const unsupported = {
+    ...skipped(),
+    missing: [
+      `The state of application ${name} in ${current.location} is not saved: ${ONLY_STRUCTURED_QUERIES}. If it can do without that state, set "state: cache".`,
+    ],
+  };
   const stored = await current.read();
   const { queries, lost, hasRun, isOutdated, record } = stored;
+  if (!mayHaveQueries) return hasRun ? unsupported : skipped();
   if (stored.isOfEarlierLauncher && queries.length === 0 && lost.length === 0)
     return skipped(`The checkpoint of application ${name} is not saved: ${EARLIER_LAUNCHER}.`);
   if (!hasRun && (isOutdated || queries.length === 0)) return skipped();
-  // The newest saved checkpoint is then the best one, and must stay the newest.
   if (isOutdated || lost.length > 0 || Object.keys(record).length === 0)
-    throw new AppError('NOT_READY', `${lost[0] ?? current.location} on ${current.host} is missing or outdated; see "fams-ops verify".`, {
-      todo: [],
-    });
-  if (queries.length === 0) return skipped(unsupported);
+    throw lostCheckpointError(lost[0] ?? current.location, current.host);
+  if (queries.length === 0) return isCache || recordedQueriesOf(record).length > 0 ? skipped() : unsupported;
   if (selection.topics.length > 0 && !queries.some(({ topicIds }) => Object.keys(topicIds).some((topic) => isSelected(topic, selection))))
     return skipped(`The checkpoint of application ${name} is not saved, because it reads none of the selected topics.`);
   let copy: CheckpointCopy | undefined;
@@ -121,18 +142,11 @@ async function planBackup({ name, mayHaveQueries, current }: ApplicationCheckpoi
         .filter(({ location }) => !isOnDisk(location))
         .map(({ location }) => `The backup has only the position of application ${name}; its state stays in ${location}.`),
     ],
-    uncoveredBy: (copies) => describeUncovered(name, copy?.description() ?? stored, copies),
+    uncoveredBy: (copies) => {
+      const offsets = afterMoves(copy?.description() ?? stored).flatMap(({ positions, topicIds }) =>
+        offsetsIn(positions).map((one) => ({ ...one, topicId: topicIds[one.topic] })),
+      );
+      return describeUncovered(name, offsets, copies);
+    },
   };
-}
-
-/** A query that reads uncommitted records can be ahead of the backup, which stops at an open transaction. */
-function describeUncovered(name: string, description: CheckpointDescription, copies: readonly TopicCopy[]): string | null {
-  const topics = afterMoves(description).flatMap(({ positions, topicIds }) =>
-    offsetsIn(positions).flatMap(({ topic, partition, offset }) => {
-      const copy = copies.findLast((one) => one.topic === topic && one.topicId === topicIds[topic]);
-      return copy !== undefined && offset > (copy.partitions[partition]?.position ?? 0) ? [topic] : [];
-    }),
-  );
-  if (topics.length === 0) return null;
-  return `Application ${name} has read records of ${formatList([...new Set(topics)])} that this run has not saved. A restore of them prefers an earlier checkpoint, so none is pruned.`;
 }

@@ -6,7 +6,7 @@ import type { ComponentName } from '../../../model/cluster.js';
 const SCRIPT_MS = 60_000;
 
 /** By suffix; null removes the file. */
-export type RunFiles = Readonly<Partial<Record<'checkpoint' | 'reset' | 'changes' | 'queries' | 'finished', string | null>>>;
+export type RunFiles = Readonly<Partial<Record<'checkpoint' | 'reset' | 'changes' | 'queries' | 'failovers' | 'finished', string | null>>>;
 
 /** For a host that no longer has a claim to the checkpoint. */
 export const FORGOTTEN: RunFiles = { reset: null, changes: null, queries: null, checkpoint: null };

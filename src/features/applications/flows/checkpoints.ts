@@ -1,18 +1,24 @@
 // Gives backup, restore, failover and groups reset access to the checkpoints of a cluster's applications.
+import { AppError, toAppError } from '../../../errors/app-error.js';
 import type { Host } from '../../../model/cluster.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { LiveCluster } from '../../../model/live.js';
 import { applicationComponentOf } from '../../../model/queries/applications.js';
+import { majorityOf, quorumMembersOf } from '../../../model/queries/instances.js';
 import { isServiceActive } from '../../../service-files/actions.js';
 import { baseDirOf } from '../../../service-files/paths.js';
 import { sparkGenerationOf } from '../../streaming/index.js';
 import { copyCheckpoint } from '../live/checkpoint/download.js';
-import { readCheckpoint, readLastStart, type HostAccess } from '../live/checkpoint/read.js';
+import { copyProgramFiles, installProgramFiles, listProgramFiles, stageProgramFiles } from '../live/checkpoint/program-files.js';
+import { readActivity, readCheckpoint, readLastStart, type HostAccess } from '../live/checkpoint/read.js';
 import { stageCheckpoint } from '../live/checkpoint/upload.js';
 import { formatChanges, parseChanges } from '../model/changes.js';
 import type { ApplicationCheckpoint, CheckpointSite } from '../model/checkpoint.js';
+import { failoversOf, formatFailovers } from '../model/failovers.js';
 import { applicationPathsOf, placeRootsOf } from '../model/paths.js';
-import { isOnDisk } from '../model/places.js';
+import { isOnDisk, locationOf } from '../model/places.js';
+import { groupAccessOf } from '../model/program-groups.js';
+import type { PlainProgram, ProgramSite } from '../model/program-state.js';
 import { applicationsOf, sharedStorageOf, usesSpark, type Application } from '../model/settings.js';
 import { AFTER_FAILOVER, formatStamp } from '../model/stamp.js';
 import { parseApplicationState, textOnHost } from '../model/state.js';
@@ -22,7 +28,7 @@ import type { ResolvedCluster } from '../../../model/resolved.js';
 import { parseQueryReport } from '../model/queries.js';
 
 export interface ObservedHosts {
-  readonly resolved: Pick<ResolvedCluster, 'cluster' | 'mirror'>;
+  readonly resolved: Pick<ResolvedCluster, 'cluster' | 'mirror' | 'instances' | 'placed' | 'specs'>;
   readonly facts: FactsByHost;
   readonly live: Pick<LiveCluster, 'session' | 'signal'>;
 }
@@ -46,29 +52,56 @@ function checkpointOf(application: Application, observed: ObservedHosts): Applic
     return isServiceActive(service) && !(state?.pid === (service?.pid ?? service?.attemptPid) && state?.cause === 'checkpoint');
   };
   const current = facts.has(next.name) ? (lastHostOf(name, [next, ...cluster.hosts], observed) ?? next) : next;
+  const failovers = { count: failoversOf(name, cluster, facts) };
+  const subject = { application, observed, failovers };
   return {
     name,
+    program: usesSpark(application) ? null : programOf(subject, current, next),
+    isCache: application.state === 'cache',
     mayHaveQueries: usesSpark(application) && sparkGenerationOf(cluster).hasStructuredStreaming,
     isWorking: cluster.hosts.some(isWorkingOn),
     isScheduled: application.everyMs !== null,
     isHostReachable: facts.has(next.name),
-    current: siteOf(application, current, observed),
-    next: siteOf(application, next, observed),
+    current: siteOf(subject, current),
+    next: siteOf(subject, next),
     markOutdated: async () => {
       for (const host of cluster.hosts.filter((one) => facts.has(one.name))) {
         const stamp = stampOn(host, name, cluster, facts);
         if (stamp !== null)
           await setFilesOn(host, name, { changes: null, checkpoint: formatStamp(stamp.location, AFTER_FAILOVER) }, observed);
       }
+      return cluster.hosts.every((host) => facts.has(host.name));
     },
+    countFailover: () => countFailover(subject),
   };
+}
+
+interface Subject {
+  readonly application: Application;
+  readonly observed: ObservedHosts;
+  /** Follows `countFailover`, so that the requests of the same failover are valid. */
+  readonly failovers: { count: number };
+}
+
+async function countFailover({ application: { name }, observed, failovers }: Subject): Promise<void> {
+  const { resolved, facts } = observed;
+  failovers.count += 1;
+  const hosts = resolved.cluster.hosts.filter((host) => facts.has(host.name));
+  const files = { failovers: formatFailovers(failovers.count) };
+  const errors = await Promise.all(hosts.map((host) => setFilesOn(host, name, files, observed).catch(toAppError)));
+  const members = quorumMembersOf(resolved);
+  const written = members.filter(({ instance }) => hosts.some((host, i) => host.name === instance.host.name && errors[i] === undefined));
+  if (written.length < majorityOf(members.length))
+    throw new AppError('NOT_READY', `Too few hosts of ${resolved.cluster.name} could record that the checkpoint of ${name} is outdated.`, {
+      todo: [...errors.flatMap((error) => error?.message ?? []), "Run the same command again once most of the controllers' hosts respond."],
+    });
 }
 
 /** The host with the latest start or request. A lost host returns with its files, and an old inventory still names it. */
 function lastHostOf(name: string, hosts: readonly Host[], { resolved: { cluster }, facts }: ObservedHosts): Host | undefined {
   const claims = hosts.flatMap((host) => {
     const paths = applicationPathsOf(name, cluster, host);
-    const changes = parseChanges(textOnHost(facts.get(host.name), paths.changes)) ?? [];
+    const changes = parseChanges(textOnHost(facts.get(host.name), paths.changes), failoversOf(name, cluster, facts)) ?? [];
     const startedAt = Number(parseQueryReport(textOnHost(facts.get(host.name), paths.queries))?.record['startedAt'] ?? 0);
     const hasClaim = changes.length > 0 || stampOn(host, name, cluster, facts)?.isMoved === false;
     return hasClaim ? [{ host, at: Math.max(startedAt, ...changes.map(({ chosen }) => chosen?.at ?? 0)) }] : [];
@@ -82,7 +115,46 @@ async function setFilesOn(host: Host, name: string, files: RunFiles, { resolved,
   if (done.result === 'failed') throw done.error;
 }
 
-function siteOf(application: Application, host: Host, observed: ObservedHosts): CheckpointSite {
+async function forgetOnOtherHosts(host: Host, name: string, observed: ObservedHosts): Promise<void> {
+  const { cluster } = observed.resolved;
+  for (const other of cluster.hosts.filter((one) => one !== host && stampOn(one, name, cluster, observed.facts) !== null))
+    await setFilesOn(other, name, FORGOTTEN, observed);
+}
+
+function programOf(subject: Subject, current: Host, next: Host): PlainProgram {
+  const { application, observed } = subject;
+  const { cluster } = observed.resolved;
+  const paths = applicationPathsOf(application.name, cluster, current);
+  const state = parseApplicationState(textOnHost(observed.facts.get(current.name), paths.state) ?? '');
+  return {
+    hasWritten: stampOn(current, application.name, cluster, observed.facts) !== null || state?.written?.work !== undefined,
+    access: groupAccessOf(application, cluster, current, observed.facts),
+    current: programSiteOf(subject, current),
+    next: programSiteOf(subject, next),
+  };
+}
+
+function programSiteOf({ application: { name }, observed, failovers }: Subject, host: Host): ProgramSite {
+  const { resolved, live } = observed;
+  const paths = applicationPathsOf(name, resolved.cluster, host);
+  const access = (): HostAccess => ({ session: live.session(host.name), signal: live.signal });
+  const stampOf = (start: string | undefined): string => formatStamp(paths.localCheckpoint, start);
+  return {
+    list: async () => listProgramFiles(access(), paths),
+    copy: (...request) => copyProgramFiles(access(), paths, request),
+    stage: async (parts) => stageProgramFiles(access(), paths, parts),
+    hold: (start) => setFilesOn(host, name, { checkpoint: stampOf(start) }, observed),
+    install: async ({ hasState }) => {
+      await setFilesOn(host, name, { reset: null, finished: null }, observed);
+      // Without a cluster id or a start, the launcher accepts the record on this host.
+      await installProgramFiles(access(), paths, `format=1\nfailovers=${failovers.count}\n`);
+      await setFilesOn(host, name, { checkpoint: hasState ? stampOf(undefined) : null }, observed);
+      await forgetOnOtherHosts(host, name, observed);
+    },
+  };
+}
+
+function siteOf({ application, observed, failovers }: Subject, host: Host): CheckpointSite {
   const { resolved, facts, live } = observed;
   const { cluster } = resolved;
   const { name } = application;
@@ -98,8 +170,12 @@ function siteOf(application: Application, host: Host, observed: ObservedHosts): 
     host: host.name,
     location: roots.checkpoint,
     ...(storage?.kind === 's3' && { endpoint: storage.endpoint ?? 'AWS' }),
+    isShared: storage !== undefined,
+    locationOf: (place) => locationOf(place, roots),
+    activityAt: async (checkpoint) => readActivity(access(), { ...roots, checkpoint }),
     chosen: async () => readLastStart(access(), paths.stamp),
-    read: async () => readCheckpoint(access(), { paths, roots, address: host.address, isShared: storage !== undefined }),
+    read: async () =>
+      readCheckpoint(access(), { paths, roots, address: host.address, isShared: storage !== undefined, failovers: failovers.count }),
     copy: (checkpoint, isKnown) => copyCheckpoint(access(), checkpoint, isKnown),
     stage: async (checkpoint, files) => stageCheckpoint(access(), area, checkpoint, files),
     request: async (clusterId, changes) => {
@@ -111,11 +187,10 @@ function siteOf(application: Application, host: Host, observed: ObservedHosts): 
       await setFilesOn(
         host,
         name,
-        { ...(isInstall && { reset: null }), finished: null, ...stamp, changes: formatChanges(clusterId, changes) },
+        { ...(isInstall && { reset: null }), finished: null, ...stamp, changes: formatChanges(clusterId, changes, failovers.count) },
         observed,
       );
-      const others = cluster.hosts.filter((other) => other !== host && stampOn(other, name, cluster, facts) !== null);
-      if (isInstall) for (const other of others) await setFilesOn(other, name, FORGOTTEN, observed);
+      if (isInstall) await forgetOnOtherHosts(host, name, observed);
     },
   };
 }

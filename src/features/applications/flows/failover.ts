@@ -5,7 +5,7 @@ import type { StreamedFile } from '../../backup/model/checkpoints.js';
 import { AppError } from '../../../errors/app-error.js';
 import type { ApplicationHandover, CarriedApplication, FailoverParticipant } from '../../mirror/flows/failover/participant.js';
 import type { Translation } from '../../mirror/live/translate.js';
-import { offsetOf, partitionsOf, type MirrorTopic, type Pair } from '../../mirror/model/member.js';
+import { offsetOf, partitionsOf, type Pair } from '../../mirror/model/member.js';
 import type { GroupWithOffsets } from '../../../model/observed.js';
 import { sumOf } from '../../../util/collections.js';
 import { formatList, pluralize } from '../../../util/text.js';
@@ -20,27 +20,23 @@ import {
   startOverHint,
 } from '../model/consequences.js';
 import { inBucketOf, isInReach, isOnDisk } from '../model/places.js';
+import {
+  keepsOwnWarning,
+  leftBehindProblem,
+  outdate,
+  reasonOf,
+  runningWarnings,
+  staysWarnings,
+  type Carrier,
+  type Handover,
+} from './failover/carrier.js';
 import { isMirrored, movesOf, positionsOf } from './failover/positions.js';
-
-interface Handover extends Pair {
-  readonly topics: readonly MirrorTopic[];
-}
-
-/** A checkpoint that cannot follow never stops a failover. */
-function reasonOf(error: unknown): string {
-  if (!(error instanceof AppError) || error.code === 'INTERRUPTED') throw error;
-  return error.message.replace(/\.$/, '');
-}
+import { ProgramCarrier, programLossWarnings } from './failover/program.js';
 
 const READS_ABORTED =
   'Give its Kafka sources the option kafka.isolation.level=read_committed before you launch it. Without that, it reads a record twice if the mirror had to repeat its copy.';
 
-/** On the old primary, the same command would delete the only copy of the state. */
-const startOverAfterFailover = (name: string, inventory: string): string =>
-  `To start over without its state, run "fams-ops applications reset ${name} -i ${inventory}" after the failover.`;
-
-/** The steps for one application. */
-class Carrier {
+class QueryCarrier implements Carrier {
   readonly problems: string[] = [];
   private readonly name: string;
   private readonly source: ApplicationCheckpoint | undefined;
@@ -56,20 +52,18 @@ class Carrier {
   private install: Install | null = null;
   private positions: readonly GroupWithOffsets[] = [];
 
-  constructor(name: string, sources: readonly ApplicationCheckpoint[], targets: readonly ApplicationCheckpoint[], handover: Handover) {
+  constructor(name: string, source: ApplicationCheckpoint | undefined, target: ApplicationCheckpoint | undefined, handover: Handover) {
     this.name = name;
-    this.source = sources.find((one) => one.name === name);
-    this.target = targets.find((one) => one.name === name);
+    this.source = source;
+    this.target = target;
     this.handover = handover;
   }
 
   get report(): CarriedApplication {
-    const { member } = this.handover.primary;
-    const running = `It is still running on ${member.name}. Run "fams-ops stop ${this.name} -i ${member.cluster.file}".`;
     return {
       name: this.name,
       isCarried: this.checkpoint !== null,
-      warnings: [...(this.source?.isWorking === true ? [running] : []), ...this.warnings],
+      warnings: [...runningWarnings(this.source, this.handover), ...this.warnings],
     };
   }
 
@@ -81,9 +75,13 @@ class Carrier {
   async copy(): Promise<readonly GroupWithOffsets[]> {
     const { source, target, checkpoint } = this;
     if (this.keepsOwn) return [];
+    // An aborted failover leaves its copy, which a reset on the old primary has outdated too.
+    const mayHaveCopy = async (): Promise<boolean> => {
+      const stored = await target?.next.read().catch(reasonOf);
+      return typeof stored === 'string' || stored?.install !== null;
+    };
+    if (target !== undefined && (this.mayHaveRun || (await mayHaveCopy()))) await outdate(target);
     await this.attempt(async () => {
-      // An aborted failover leaves its copy, which a reset on the old primary has outdated too.
-      if (this.mayHaveRun || (await target?.next.read())?.install) await target?.markOutdated();
       if (source === undefined || target === undefined || checkpoint === null) return;
       this.checkpoint = await target.next.stage(checkpoint, async function* (): AsyncGenerator<StreamedFile> {
         for await (const { content, ...file } of source.current.copy(checkpoint, () => false).files)
@@ -117,7 +115,7 @@ class Carrier {
 
   /** The next failover marks the copy too, so a failure here leaves nothing to do. */
   async finish(): Promise<void> {
-    if (this.checkpoint !== null) await this.source?.markOutdated().catch(reasonOf);
+    if (this.checkpoint !== null && this.source !== undefined) await outdate(this.source).catch(reasonOf);
   }
 
   /** @returns why the state cannot follow; null if it does, or if there is none */
@@ -130,10 +128,7 @@ class Carrier {
     const own = stored.isOutdated ? await this.target?.current.read() : undefined;
     this.keepsOwn = own !== undefined && !own.isOutdated && own.queries.length > 0;
     if (this.keepsOwn) {
-      const { primary, standby } = this.handover;
-      this.warnings = [
-        `It has no current checkpoint on ${primary.member.name}, and continues from the one on ${standby.member.name}. Any output since then repeats.`,
-      ];
+      this.warnings = [keepsOwnWarning(this.handover)];
       return null;
     }
     this.warnings = await this.warningsFor(stored);
@@ -158,18 +153,13 @@ class Carrier {
       const reason = reasonOf(error);
       if (this.checkpoint === null) return;
       this.giveUp(reason);
-      this.problems.push(
-        `The checkpoint of application ${this.name} has stayed behind. To keep its state, fix the cause, fail back without launching it, and fail over again.`,
-      );
+      this.problems.push(leftBehindProblem(this.name));
     });
   }
 
   private giveUp(reason: string): void {
     this.checkpoint = null;
-    this.warnings = [
-      `Its state stays on ${this.handover.primary.member.name}: ${reason}.`,
-      ...(this.target ? [startOverAfterFailover(this.name, this.handover.standby.member.cluster.file)] : []),
-    ];
+    this.warnings = [...staysWarnings(this.name, reason, this.target, this.handover)];
   }
 
   private async obstacleTo({ queries, lost, isOutdated, location }: StoredCheckpoint): Promise<string | null> {
@@ -234,14 +224,28 @@ function scheduledErrors(sources: readonly ApplicationCheckpoint[], { primary: {
   ];
 }
 
+/** A program need not be a member of its group, and would go on past the copy of its files. */
+function runningProgramErrors(sources: readonly ApplicationCheckpoint[], { primary: { member } }: Pair): readonly AppError[] {
+  const names = sources
+    .filter(({ program, isCache, isWorking, isScheduled }) => program?.hasWritten === true && !isCache && isWorking && !isScheduled)
+    .map(({ name }) => name);
+  if (names.length === 0) return [];
+  return [
+    new AppError('RISK_REFUSED', `The files of these applications follow only if they are stopped: ${formatList(names, 20)}.`, {
+      todo: [`Run "fams-ops stop ${names.join(' ')} -i ${member.cluster.file}", then the same command again.`],
+    }),
+  ];
+}
+
 async function planHandover(
   sources: readonly ApplicationCheckpoint[],
   targets: readonly ApplicationCheckpoint[],
   handover: Handover,
 ): Promise<ApplicationHandover> {
-  const carriers = [...new Set([...sources, ...targets].map(({ name }) => name))].map(
-    (name) => new Carrier(name, sources, targets, handover),
-  );
+  const carriers = [...new Set([...sources, ...targets].map(({ name }) => name))].map((name): Carrier => {
+    const [source, target] = [sources, targets].map((all) => all.find((one) => one.name === name));
+    return new ((source ?? target)?.program === null ? QueryCarrier : ProgramCarrier)(name, source, target, handover);
+  });
   for (const carrier of carriers) await carrier.plan();
   return {
     applications: () => carriers.map(({ report }) => report),
@@ -260,7 +264,10 @@ async function planHandover(
   };
 }
 
-async function describeLoss({ name, current }: ApplicationCheckpoint, oldPrimary: string): Promise<CarriedApplication> {
+async function describeLoss(application: ApplicationCheckpoint, oldPrimary: string): Promise<CarriedApplication> {
+  const { name, current, program } = application;
+  const stopThere = `If ${oldPrimary} returns, stop the application there at once.`;
+  if (program !== null) return { name, isCarried: false, warnings: [...programLossWarnings(application, oldPrimary), stopThere] };
   const stored = await current.read().catch(reasonOf);
   const hasCopy = typeof stored !== 'string' && stored.install === null && stored.queries.length > 0;
   const warnings = [
@@ -270,7 +277,7 @@ async function describeLoss({ name, current }: ApplicationCheckpoint, oldPrimary
           `This cluster has an earlier checkpoint. "fams-ops groups reset ${name} --to +0" continues from that, and repeats the output since.`,
         ]
       : []),
-    `If ${oldPrimary} returns, stop the application there at once.`,
+    stopThere,
   ];
   return { name, isCarried: false, warnings };
 }
@@ -280,12 +287,12 @@ export const failoverParticipantOf = (
   targets: readonly ApplicationCheckpoint[],
   sources: readonly ApplicationCheckpoint[],
 ): FailoverParticipant => ({
-  refusalsOf: (pair) => scheduledErrors(sources, pair),
+  refusalsOf: (pair) => [...scheduledErrors(sources, pair), ...runningProgramErrors(sources, pair)],
   planHandover: (pair, topics) => planHandover(sources, targets, { ...pair, topics }),
   planTakeover: async (oldPrimary) => ({
     applications: await Promise.all(targets.map((one) => describeLoss(one, oldPrimary))),
     run: async () => {
-      for (const target of targets) await target.markOutdated().catch(reasonOf);
+      for (const target of targets) await outdate(target);
     },
   }),
 });

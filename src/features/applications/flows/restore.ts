@@ -18,6 +18,9 @@ import {
 import { batchIdWarnings, ONLY_STRUCTURED_QUERIES, sinksOf, startOverHint, unsavedOutputWarnings } from '../model/consequences.js';
 import { isInReach, isOnDisk } from '../model/places.js';
 import type { StoredQuery } from '../model/queries.js';
+import { refuseCheckpointsInUse } from './restore/in-use.js';
+import { noSavedStateError, runningError, unchanged } from './restore/outcomes.js';
+import { planProgramRestore } from './restore/program.js';
 import { chooseSavedCheckpoint, type Candidate } from './restore/saved.js';
 import {
   mergeTranslations,
@@ -32,15 +35,7 @@ import {
 const SAVED_UNDER_EARLIER_RELEASE =
   'It then ran under an earlier release of fams-ops, so a query with a checkpoint outside FAMS_OPS_CHECKPOINT was not saved.';
 
-const unchanged = (name: string, ...warnings: readonly string[]): ApplicationRestore => ({
-  name,
-  checkpoint: 'unchanged',
-  savedAt: null,
-  warnings,
-  apply: null,
-});
-
-/** @throws AppError only for an application that --applications names */
+/** @throws AppError for an application that --applications names, and for a checkpoint that another cluster uses */
 export async function planCheckpointRestores(
   applications: readonly ApplicationCheckpoint[],
   context: CheckpointRestoreContext,
@@ -49,11 +44,13 @@ export async function planCheckpointRestores(
   refuseUnknown('application', context.named, declared);
   const plans: ApplicationRestore[] = [];
   for (const application of applications) {
-    const { name } = application;
-    if (context.named.includes(name)) plans.push(await planNamed(application, context));
+    const { name, program } = application;
+    const plan = (ofQueries: typeof planNamed): Promise<ApplicationRestore> =>
+      program === null ? ofQueries(application, context) : planProgramRestore(application, program, context);
+    if (context.named.includes(name)) plans.push(await plan(planNamed));
     else if (context.topics.length > 0 || context.isWholeBackup)
       plans.push(
-        await planUnnamed(application, context).catch((error: unknown) => {
+        await plan(planUnnamed).catch((error: unknown) => {
           if (!(error instanceof AppError) || error.code === 'INTERRUPTED') throw error;
           return unchanged(
             name,
@@ -63,6 +60,8 @@ export async function planCheckpointRestores(
         }),
       );
   }
+  const changed = applications.filter(({ name }) => plans.some((plan) => plan.name === name && plan.apply !== null));
+  await refuseCheckpointsInUse(changed, context);
   const saved = new Set(context.isWholeBackup ? (await savedEntriesOf(context.backup)).map(({ application }) => application) : []);
   const undeclared = [...saved].filter((name) => !declared.includes(name));
   return [
@@ -83,23 +82,13 @@ async function planNamed(application: ApplicationCheckpoint, context: Checkpoint
   const isOwn = chosen?.description.location === next.location;
   const remote = chosen?.description.queries.find(({ location }) => !isOnDisk(location) && (isOwn || !isInReach(location, next.location)));
   if (chosen === null || !mayHaveQueries || remote !== undefined)
-    throw new AppError(
-      'USAGE',
-      `The backup has no usable checkpoint of application ${name}${context.until === null ? '' : ' from before that time'}.`,
-      {
-        todo: [
-          ...warnings,
-          remote === undefined
-            ? '"fams-ops backup DIR --check" lists the saved applications. Restore a renamed one under its old name.'
-            : `Its state is only in ${remote.location}, and the backup has no files of it.`,
-          startOverHint(name),
-        ],
-      },
+    throw noSavedStateError(
+      name,
+      context,
+      warnings,
+      remote && `Its state is only in ${remote.location}, and the backup has no files of it.`,
     );
-  if (isWorking)
-    throw new AppError('RISK_REFUSED', `Application ${name} is running. Nothing was changed.`, {
-      todo: [`To replace its state with that of the backup, run "fams-ops stop ${name}" first.`],
-    });
+  if (isWorking) throw runningError(name);
   const stored = await next.read().catch((error: unknown) => {
     // A checkpoint that cannot be understood is the very thing to replace.
     if (error instanceof AppError && error.code === 'NOT_READY') return null;

@@ -71,6 +71,7 @@ function buildApplication(entry: ApplicationEntry, i: number, { hosts, source, r
     args: wordsOf('args'),
     restart: entry.restart ?? 'on-failure',
     everyMs: entry.every === undefined ? null : parseDurationMs(entry.every),
+    ...(entry.state === 'cache' && { state: entry.state }),
     user,
     host: hosts.find((host) => [host.name, host.address].includes(entry.host ?? host.name))?.name ?? entry.host ?? '',
     cores: entry.cores ?? cores,

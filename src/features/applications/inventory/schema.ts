@@ -80,6 +80,14 @@ const applicationSchema = z.strictObject({
     .meta({ description: 'always: also restart the application after exit code 0.', default: 'on-failure' })
     .optional(),
   every: validatedStringSchema(validateInterval, 'Run an application that ends again at this interval, such as 1h.').optional(),
+  state: z
+    .enum(['files', 'cache'])
+    .meta({
+      description:
+        'cache: the application rebuilds its files, so backup and failover leave them out. Kafka Streams is recognized without it. It has no effect on the checkpoint of a structured query.',
+      default: 'files',
+    })
+    .optional(),
   user: z
     .string()
     .meta({ description: 'The user whose ACLs the application gets. Required on Kafka 4, unless access is open.' })

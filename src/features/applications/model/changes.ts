@@ -45,6 +45,8 @@ export const moveSchema = z.object({
 const requestSchema = z.object({
   format: z.literal(1),
   clusterId: z.string(),
+  /** The request is void once the cluster has a higher count; see failovers.ts. */
+  failovers: z.int().default(0),
   changes: z.array(z.discriminatedUnion('kind', [installSchema, moveSchema])),
 });
 
@@ -55,12 +57,15 @@ export type CheckpointChange = Install | Move;
 
 export const LAST_OFFSET = Number.MAX_SAFE_INTEGER;
 
-export const formatChanges = (clusterId: string, changes: readonly CheckpointChange[]): string =>
-  `${JSON.stringify({ format: 1, clusterId, changes })}\n`;
+export const formatChanges = (clusterId: string, changes: readonly CheckpointChange[], failovers = 0): string =>
+  `${JSON.stringify({ format: 1, clusterId, ...(failovers > 0 && { failovers }), changes })}\n`;
 
 /** Null for an unknown format. */
-export const parseChanges = (text: string | null): readonly CheckpointChange[] | null =>
-  text === null ? [] : (requestSchema.safeParse(tryParseJson(text)).data?.changes ?? null);
+export function parseChanges(text: string | null, failovers = 0): readonly CheckpointChange[] | null {
+  if (text === null) return [];
+  const request = requestSchema.safeParse(tryParseJson(text)).data;
+  return request === undefined ? null : request.failovers < failovers ? [] : request.changes;
+}
 
 export const isApplied = (id: string, record: CheckpointRecord): boolean => (record['changes'] ?? '').split(',').includes(id);
 

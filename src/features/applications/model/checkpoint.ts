@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { FileToSave, StreamedFile } from '../../backup/model/checkpoints.js';
 import type { HostName } from '../../../model/cluster.js';
 import { moveSchema, type CheckpointChange, type Install } from './changes.js';
+import type { PlainProgram } from './program-state.js';
 import { storedQuerySchema } from './queries.js';
 
 /** A backup stores it beside the files. */
@@ -39,6 +40,12 @@ export interface CheckpointCopy {
   readonly description: () => CheckpointDescription;
 }
 
+export interface CheckpointActivity {
+  readonly clusterId: string;
+  /** Changes with each batch and each heartbeat. */
+  readonly progress: string;
+}
+
 /** An application's checkpoint, and the requests for it, on one host. All methods throw AppError. */
 export interface CheckpointSite {
   readonly host: HostName;
@@ -46,6 +53,11 @@ export interface CheckpointSite {
   readonly location: string;
   /** The S3 endpoint of spark.storage; absent without one. */
   readonly endpoint?: string;
+  /** Whether the location is in spark.storage. */
+  readonly isShared: boolean;
+  locationOf(place: string): string;
+  /** Of the checkpoint in that directory, which may be another cluster's. Null if there is none, or if it is on S3. */
+  activityAt(location: string): Promise<CheckpointActivity | null>;
   /** For a change that the operator requests now. */
   chosen(): Promise<Install['chosen']>;
   read(): Promise<StoredCheckpoint>;
@@ -61,6 +73,10 @@ export interface ApplicationCheckpoint {
   readonly name: string;
   /** False for a plain JVM program, and on Kafka 0.8. */
   readonly mayHaveQueries: boolean;
+  /** Null for a Spark application. */
+  readonly program: PlainProgram | null;
+  /** Whether it has `state: cache`. */
+  readonly isCache: boolean;
   /** Whether a process on any host may commit a batch. */
   readonly isWorking: boolean;
   /** Whether it has `every`. */
@@ -71,8 +87,10 @@ export interface ApplicationCheckpoint {
   readonly current: CheckpointSite;
   /** Where `launch` starts it. */
   readonly next: CheckpointSite;
-  /** Has the launcher refuse the checkpoint that any reachable host has, and discards the pending changes. */
-  markOutdated(): Promise<void>;
+  /** Has the launcher refuse the checkpoint that any reachable host has, and discards the pending changes. @returns whether that was every host */
+  markOutdated(): Promise<boolean>;
+  /** Has the same effect on all hosts; see failovers.ts. */
+  countFailover(): Promise<void>;
 }
 
 export const pendingChangesOf = ({ install, moves }: StoredCheckpoint): readonly CheckpointChange[] =>

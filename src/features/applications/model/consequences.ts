@@ -40,6 +40,9 @@ export const startOverHint = (name: string): string => `To start over without it
 export const setPositionHint = (name: string, topic: string): string =>
   `"fams-ops groups reset ${name} --topic ${topic} --to POSITION" gives it a position and keeps its state.`;
 
-export const ONLY_STRUCTURED_QUERIES = 'only the checkpoints of structured queries on Kafka 4 can be copied';
+export const ONLY_STRUCTURED_QUERIES = 'of a Spark application, only the checkpoints of structured queries on Kafka 4 can be copied';
+
+export const IN_USE_HINT =
+  'For a drill, give this cluster a spark.storage of its own, and run the restore again. To take the checkpoint over, first stop the application on the other cluster.';
 
 export const EARLIER_LAUNCHER = 'it has last run under an earlier release of fams-ops, so run "fams-ops launch" first';

@@ -30,6 +30,7 @@ export function applicationPathsOf(name: string, cluster: Cluster, host: Host) {
     resetRequest: `${run}.reset`,
     changes: `${run}.changes`,
     queries: `${run}.queries`,
+    failovers: `${run}.failovers`,
     localCheckpoint: `${dirs.base}/${CHECKPOINTS_DIR}/${name}`,
   } as const;
 }

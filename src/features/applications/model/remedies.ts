@@ -11,13 +11,14 @@ export const resetCommandOf = (name: string): Remedy => destroys('fams-ops appli
 const resumeCommandOf = (name: string): Remedy => conditional(changes('fams-ops groups reset', name, '--to', '+0'));
 const stopCommandOf = (name: string): Remedy => conditional(changes('fams-ops stop', name));
 
-/** The ways on for an application that is held. There is no `problem` if no command can copy or move its checkpoint */
+/** The ways on for an application that is held. Only one that can have structured queries reports a `problem`. */
 export function checkpointRemedy(name: string, { problem, topic = 'TOPIC' }: Pick<ApplicationState, 'problem' | 'topic'>): Remedy {
   const launch = conditional(ops.launch);
   const restart = conditional(changes('fams-ops restart', name));
   const startOver = remedy`To start over without the state, run ${resetCommandOf(name)}.`;
   const byHand = remedy`If you have the right checkpoint, replace that directory with it and run ${restart}.`;
-  const fromBackup = remedy`To get it from a backup, run ${conditional(changes('fams-ops restore DIR --applications', name))}, then ${launch}.`;
+  const restore = conditional(changes('fams-ops restore DIR --applications', name));
+  const fromBackup = remedy`To get it from a backup, run ${restore}, then ${launch}.`;
   switch (problem) {
     case 'missing':
       return remedy`${fromBackup} ${byHand} ${startOver}`;
@@ -28,6 +29,8 @@ export function checkpointRemedy(name: string, { problem, topic = 'TOPIC' }: Pic
     case 'other-cluster':
     case 'other-topic':
       return remedy`To keep its state, restore the topic with ${conditional(changes('fams-ops restore DIR --topics', topic))}, or set a new position as with ${conditional(changes('fams-ops groups reset', name, '--topic', topic, '--to', 'earliest'))}; then run ${launch}. ${startOver}`;
+    case 'in-use':
+      return remedy`For a drill, give this cluster a spark.storage of its own. To take the checkpoint over, stop the application on the other cluster. Then run ${conditional(changes('fams-ops restore DIR'))} and ${launch}.`;
     case 'sink-ahead':
       return remedy`Give the query a new output directory, or its earlier checkpointLocation, and run ${launch}. Or move the output directory away, and run ${restart}.`;
     case 'unclaimed':
@@ -37,7 +40,7 @@ export function checkpointRemedy(name: string, { problem, topic = 'TOPIC' }: Pic
     case 'unknown-format':
       return remedy`If a later release has written it, update fams-ops and run ${launch}. ${fromBackup} ${startOver}`;
     default:
-      return remedy`${byHand} ${startOver}`;
+      return remedy`${byHand} For a program without Spark, ${restore} gets it from a backup. ${startOver}`;
   }
 }
 

@@ -48,6 +48,8 @@ export interface Application {
   readonly restart: 'on-failure' | 'always';
   /** The time from one start of a scheduled application to the next; null if it is not scheduled. */
   readonly everyMs: number | null;
+  /** `cache`: it rebuilds its files, so no backup or failover needs them. */
+  readonly state?: 'cache';
   /** Null only if clients need no login. */
   readonly user: string | null;
   /** Replaces the access of `user` in the health checks, if the inventory is an old one. */

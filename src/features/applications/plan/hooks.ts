@@ -17,9 +17,10 @@ export const removedApplicationPathsOf = (component: string, cluster: Cluster, h
   statePathsOf(applicationNameOf(component), cluster, host, false);
 
 function statePathsOf(name: string, cluster: Cluster, host: Host, hasLayout: boolean): readonly string[] {
-  const { stamp, resetRequest, changes, queries, rejected, lastRunVersion, state, version, conf } = applicationPathsOf(name, cluster, host);
+  const paths = applicationPathsOf(name, cluster, host);
+  const { stamp, resetRequest, changes, queries, failovers, rejected, lastRunVersion, state, version, conf } = paths;
   const ofLayout = hasLayout ? [] : [state, version, `${conf}.properties`, `${conf}.version.sh`];
-  return [stamp, resetRequest, changes, queries, lastRunVersion, rejected, ...ofLayout];
+  return [stamp, resetRequest, changes, queries, failovers, lastRunVersion, rejected, ...ofLayout];
 }
 
 export const applicationSecretPathsOf = (cluster: Cluster, host: Host): readonly string[] =>

@@ -17,7 +17,7 @@ import { deployedApplicationsOf, type DeployedApplication } from './deployed.js'
 import { fallbackKindsOf, versionDigestIn } from './launcher-files.js';
 import { localCheckpointWarnings, planCheckpointMove, renameWarnings, unfencedCopyNotes, writtenFileWarnings } from './moves.js';
 import { planSecrets, type Environment, type SecretsPlan } from './secrets.js';
-import { planRequests } from './requests.js';
+import { planFailoverCount, planRequests } from './requests.js';
 import { sparkReleaseWarnings } from './spark-release.js';
 import { filterComponents } from '../../../plan/component-filter.js';
 
@@ -59,6 +59,7 @@ export function planApplications(
     ),
     // A stamp precedes the new assignment, because the old assignment may be the only record that a checkpoint has existed.
     stageOf('prepare-applications', 'Prepare the applications', [
+      ...plans.flatMap(({ deployed }) => planFailoverCount(deployed, cluster, facts)),
       ...plans.flatMap(({ move, requests }) => [...requests.actions, ...move.actions]),
       ...starting.flatMap(planRetry),
     ]),

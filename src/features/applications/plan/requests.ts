@@ -4,6 +4,7 @@ import type { FactsByHost } from '../../../model/facts.js';
 import { actionHead, type Action } from '../../../model/plan/action.js';
 import { formatList } from '../../../util/text.js';
 import { formatResetRequest, parseChanges } from '../model/changes.js';
+import { failoversOf, failoversOn, formatFailovers } from '../model/failovers.js';
 import { applicationPathsOf } from '../model/paths.js';
 import { textOnHost } from '../model/state.js';
 import type { AssignedHosts } from './assignments.js';
@@ -17,7 +18,9 @@ export interface Requests {
 
 function requestsOn(host: Host, name: string, cluster: Cluster, facts: FactsByHost): Requests {
   const { resetRequest, changes } = applicationPathsOf(name, cluster, host);
-  return { reset: textOnHost(facts.get(host.name), resetRequest), changes: textOnHost(facts.get(host.name), changes) };
+  const text = textOnHost(facts.get(host.name), changes);
+  const isVoid = parseChanges(text, failoversOf(name, cluster, facts))?.length !== parseChanges(text)?.length;
+  return { reset: textOnHost(facts.get(host.name), resetRequest), changes: isVoid ? null : text };
 }
 
 function describe({ reset, changes }: Requests): string {
@@ -52,6 +55,19 @@ function validRequestsOf(
   const assigned = cluster.hosts.filter((host) => reachable.includes(host.name));
   const claimed = stamped.find((host) => assigned.includes(host) || (assigned.length === 0 && own.reset === null));
   return on(claimed ?? [...assigned, target, ...cluster.hosts].find((host) => describe(on(host)) !== '') ?? target);
+}
+
+/** Precedes the new assignment, for a host that a failover has not reached. */
+export function planFailoverCount(
+  { application: { name }, placed: { instance }, paths }: DeployedApplication,
+  cluster: Cluster,
+  facts: FactsByHost,
+): readonly Action[] {
+  const count = failoversOf(name, cluster, facts);
+  if (failoversOn(instance.host, name, cluster, facts) === count) return [];
+  const head = actionHead(instance.host.name, instance.component, 'file', paths.failovers);
+  const summary = `record that any checkpoint of ${name} from before the last failover is outdated`;
+  return [{ ...head, summary, path: paths.failovers, text: formatFailovers(count), mode: 0o600 }];
 }
 
 /** `actions` precede the new assignment, and `discards` follow it, so that a killed run loses no request. */

@@ -12,31 +12,44 @@ export interface Candidate {
   readonly translation: Translation;
 }
 
-/** A query without a position is worse than one that has counted records which are gone. */
-const misfitOf = ({ translation: { unplaced, ahead } }: Candidate): number => 2 * unplaced.length + Math.min(1, ahead.length);
+type Fit = Pick<Candidate, 'saved' | 'translation'>;
 
-/** The newest of those that fit best. */
-export async function chooseSavedCheckpoint(
+/** A query without a position is worse than one that has counted records which are gone. */
+const misfitOf = ({ translation: { unplaced, ahead } }: Fit): number => 2 * unplaced.length + Math.min(1, ahead.length);
+
+interface Choice<T> {
+  readonly chosen: T | null;
+  readonly warnings: readonly string[];
+}
+
+export const chooseSavedCheckpoint = (name: string, context: CheckpointRestoreContext): Promise<Choice<Candidate>> =>
+  chooseSaved(name, context, async (saved) => {
+    const description = checkpointDescriptionSchema.safeParse(saved.description).data;
+    return description ? { saved, description, translation: await translateCheckpoint(name, description, true, context) } : null;
+  });
+
+/** The newest of those that fit best. @param evaluate returns null for an unknown format */
+export async function chooseSaved<T extends Fit>(
   name: string,
   context: CheckpointRestoreContext,
-): Promise<{ readonly chosen: Candidate | null; readonly warnings: readonly string[] }> {
+  evaluate: (saved: SavedCheckpoint) => Promise<T | null>,
+): Promise<Choice<T>> {
   const { backup, until, topics } = context;
   const entries = (await savedEntriesOf(backup)).filter(({ application }) => application === name);
   const earlier = entries.filter(({ at }) => at <= (until ?? Infinity));
   const warnings: string[] = [];
-  let chosen: Candidate | null = null;
+  let chosen: T | null = null;
   // With restored topics, a later checkpoint is better than none, and the plan says what it has counted.
   for (const entry of earlier.length > 0 || topics.length === 0 ? earlier.toReversed() : entries.slice(0, 1)) {
     const saved = await openCheckpoint(backup.dir, entry).catch(orIfDamaged(null));
-    const description = checkpointDescriptionSchema.safeParse(saved?.description).data;
-    if (saved === null || description === undefined || (await lostDataFilesOf(saved)).size > 0) {
+    const candidate = saved === null || (await lostDataFilesOf(saved)).size > 0 ? null : await evaluate(saved);
+    if (candidate === null) {
       if (warnings.length === 0)
         warnings.push(
           `Its checkpoint of ${formatLocalTime(entry.at)} is damaged or has an unknown format; see "fams-ops backup DIR --check".`,
         );
       continue;
     }
-    const candidate = { saved, description, translation: await translateCheckpoint(name, description, true, context) };
     if (chosen === null || misfitOf(candidate) < misfitOf(chosen)) chosen = candidate;
     if (misfitOf(chosen) === 0) break;
   }

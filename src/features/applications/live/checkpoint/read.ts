@@ -5,7 +5,8 @@ import type { HostSession } from '../../../../model/session.js';
 import { readProperties } from '../../../../service-files/formats/properties-parser.js';
 import { isString, parseJsonObject } from '../../../../util/json.js';
 import { isPending, parseChanges, type Install } from '../../model/changes.js';
-import type { StoredCheckpoint } from '../../model/checkpoint.js';
+import type { CheckpointActivity, StoredCheckpoint } from '../../model/checkpoint.js';
+import { parseFailovers } from '../../model/failovers.js';
 import type { ApplicationPaths } from '../../model/paths.js';
 import { isOnDisk, locationOf, type PlaceRoots } from '../../model/places.js';
 import {
@@ -96,11 +97,23 @@ async function readRecord(access: HostAccess, location: string): Promise<Checkpo
   return Object.fromEntries(readProperties(text ?? ''));
 }
 
+/** A launcher of 0.10.0 writes no heartbeat, so the batches count too. See Heartbeat.java. */
+export async function readActivity(access: HostAccess, roots: PlaceRoots): Promise<CheckpointActivity | null> {
+  const record = isOnDisk(roots.checkpoint) ? await readRecord(access, roots.checkpoint) : {};
+  const { cluster: clusterId, start } = record;
+  if (clusterId === undefined) return null;
+  const locations = recordedQueriesOf(record).map(({ place }) => locationOf(place, roots));
+  const batches = (await readSections(access, 'queries', locations.filter(isOnDisk))).map((lines) => numberOf('batch', lines));
+  return { clusterId, progress: JSON.stringify([start, batches, await readTexts(access, [`${roots.checkpoint}/.fams-ops-heartbeat/id`])]) };
+}
+
 export interface CheckpointPlace {
   readonly paths: ApplicationPaths;
   readonly roots: PlaceRoots;
   readonly address: string;
   readonly isShared: boolean;
+  /** The cluster's count; see failovers.ts. */
+  readonly failovers: number;
 }
 
 /** The request is read before the record, so that a change that the launcher applies meanwhile counts once. */
@@ -113,7 +126,7 @@ export async function readCheckpoint(access: HostAccess, place: CheckpointPlace)
     paths.queries,
     paths.state,
   ]);
-  const changes = parseChanges(request);
+  const changes = parseChanges(request, place.failovers);
   if (changes === null) throw unknownFormat(access, paths.changes);
   const report = parseQueryReport(reportText);
   const stamp = parseStamp(stampText);
@@ -123,7 +136,9 @@ export async function readCheckpoint(access: HostAccess, place: CheckpointPlace)
   const moves = changes.filter((change) => change.kind === 'move').filter((move) => install !== null || isPending(move, record));
   const locate = (name: string): string => (install === null ? locationOf(name, roots) : (install.queries[name] ?? ''));
   const known = install === null ? report : parseQueryReport((await readTexts(access, [`${install.from}/${REPORT_FILE}`]))[0] ?? null);
-  const isAssignedElsewhere = !place.isShared && parseApplicationState(state ?? '')?.cause === 'unassigned';
+  // The files of a plain program that were installed after its last start have a record without one.
+  const isInstalled = 'format' in record && !('start' in record);
+  const isAssignedElsewhere = !place.isShared && !isInstalled && parseApplicationState(state ?? '')?.cause === 'unassigned';
   const isChosen = install !== null || moves.some(({ chosen }) => chosen !== undefined);
   return {
     location: install?.from ?? roots.checkpoint,
@@ -159,7 +174,9 @@ async function readQueries(
 }
 
 /** See `requireLatestCopy` in Checkpoint.java. A move takes the stamp away, and leaves a local checkpoint behind. */
-function isOutdated(stamp: Stamp | null, record: CheckpointRecord, { address, isShared }: CheckpointPlace): boolean {
-  if (stamp === null) return !isShared && recordedQueriesOf(record).some(({ isNew }) => !isNew);
+function isOutdated(stamp: Stamp | null, record: CheckpointRecord, { address, isShared, failovers }: CheckpointPlace): boolean {
+  const hasBatches = recordedQueriesOf(record).some(({ isNew }) => !isNew);
+  if ((stamp !== null || hasBatches) && 'format' in record && parseFailovers(record['failovers']) < failovers) return true;
+  if (stamp === null) return !isShared && hasBatches;
   return stamp.isMoved === true && (stamp.start === 'lost' ? record['host'] === address : stamp.start !== record['start']);
 }

@@ -16,6 +16,9 @@ import java.util.UUID;
  *
  * <p>The stamp has the location, and the id of the last start, which is in the record too. `launch` takes that id along to a new host, or
  * writes `lost` if it cannot read it, and adds the line `moved`. A failover writes `failover` in place of the id.
+ *
+ * <p>A failover that cannot write every stamp is counted by the cluster; see src/features/applications/model/failovers.ts. The record has
+ * that count as of its last start, so a lower one shows a checkpoint that was left behind.
  */
 final class Checkpoint {
   static final String RECORD = "fams-ops.properties";
@@ -23,6 +26,7 @@ final class Checkpoint {
   static final String RESET = "reset";
   /** See {@link Variables#keepLiteralCheckpoint}. */
   static final String LITERAL = "hasLiteralPath";
+  static final String FAILOVERS = "failovers";
   private final Storage storage;
   private final String location;
   private final String host;
@@ -63,6 +67,7 @@ final class Checkpoint {
       eraser.erase();
       Properties emptied = new Properties();
       emptied.put(RESET, "true");
+      emptied.put(FAILOVERS, Long.toString(failovers()));
       write(emptied);
       Files.deleteIfExists(stamp);
     }
@@ -85,6 +90,12 @@ final class Checkpoint {
     return found.containsKey("startedAt") ? Long.parseLong(found.getProperty("startedAt")) > requestedAt : !start.isEmpty();
   }
 
+  /** The cluster's count, from the file beside the stamp. `launch` updates it before this host gets the assignment. */
+  long failovers() throws IOException {
+    String text = LocalFiles.read(stamp.resolveSibling(stamp.getFileName().toString().replaceFirst("[^.]+$", FAILOVERS)));
+    return text == null ? 0 : Long.parseLong(text.trim());
+  }
+
   /** The operator has chosen this checkpoint, so it no longer counts as outdated. */
   void accept() throws IOException {
     LocalFiles.replace(stamp, location + "\n", true);
@@ -102,12 +113,13 @@ final class Checkpoint {
     if (found != null && !hasFiles() && Files.exists(stamp) && hasQuery(found, "query./")) throw problem(Hold.Problem.MISSING, "has been emptied");
     if (hasContent && !clusterId.equals(found.getProperty("cluster", clusterId)))
       throw problem(Hold.Problem.OTHER_CLUSTER, "belongs to another Kafka cluster, or to this one before it was built again");
-    if (hasContent && found.containsKey("start")) requireLatestCopy(found);
+    if (found != null) requireLatestCopy(found);
     record.clear();
     if (found != null) record.putAll(found);
     if (record.containsKey("start") && !record.containsKey("startedAt")) record.put(LITERAL, "unknown");
     Object previous = record.put("host", host);
     record.put("cluster", clusterId);
+    record.put(FAILOVERS, Long.toString(failovers()));
     record.put("start", UUID.randomUUID().toString());
     record.put("startedAt", Long.toString(System.currentTimeMillis()));
     // The stamp goes first: one that still says `moved` would refuse the new record.
@@ -136,9 +148,10 @@ final class Checkpoint {
   private void requireLatestCopy(Properties found) throws Hold, IOException {
     String text = LocalFiles.read(stamp);
     String[] lines = text == null ? new String[0] : text.split("\n");
-    if (lines.length < 3) return;
-    if (lines[1].equals("failover"))
-      throw problem(Hold.Problem.LEFT_BEHIND, "is outdated: the other cluster has been the primary since it was written (deleting " + stamp + " accepts it)");
+    String leftBehind = "is outdated: the other cluster has been the primary since it was written";
+    if ((hasContent || text != null) && Long.parseLong(found.getProperty(FAILOVERS, "0")) < failovers()) throw problem(Hold.Problem.LEFT_BEHIND, leftBehind);
+    if (lines.length >= 3 && lines[1].equals("failover")) throw problem(Hold.Problem.LEFT_BEHIND, leftBehind + " (deleting " + stamp + " accepts it)");
+    if (lines.length < 3 || !hasContent || !found.containsKey("start")) return;
     if (lines[1].equals("lost") ? host.equals(found.getProperty("host")) : !lines[1].equals(found.getProperty("start")))
       throw problem(Hold.Problem.OUTDATED, "is outdated: the application has run on another host since it was written or copied");
   }

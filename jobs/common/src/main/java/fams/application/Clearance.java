@@ -18,6 +18,7 @@ final class Clearance {
   private final LaunchSettings settings;
   private final Generation generation;
   private final Checkpoint checkpoint;
+  private final Heartbeat heartbeat;
   private final Workload workload;
   private final Variables variables;
   private final Semaphore wakeUp = new Semaphore(0);
@@ -29,6 +30,7 @@ final class Clearance {
     this.settings = launcher.settings;
     this.generation = launcher.generation;
     this.checkpoint = launcher.checkpoint;
+    this.heartbeat = new Heartbeat(checkpoint, Heartbeat.INTERVAL_MS);
     this.workload = workload;
     this.variables = variables;
   }
@@ -40,6 +42,7 @@ final class Clearance {
         assignment.require();
         String root = settings.get("sharedDirectory");
         if (!root.isEmpty() && !Files.isDirectory(Paths.get(root))) throw new IOException(root + " does not exist: is it mounted?");
+        if (settings.runsOnCluster()) heartbeat.requireNoneOfOtherCluster(assignment.clusterId(), settings.runFile("reset"), settings.runFile("changes"));
         checkpoint.resetIfRequested(settings.runFile("reset"), () -> workload.erase(checkpoint));
         workload.prepare();
         boolean hadOtherHost = checkpoint.open(assignment.clusterId(), settings.usesSpark() && assignment.hasCommittedOffsets());
@@ -58,6 +61,11 @@ final class Clearance {
       }
       Thread.sleep(POLL_MS);
     }
+  }
+
+  /** Call it after {@link #await}. It goes on between the runs of a scheduled application. */
+  void keepHeartbeat() throws InterruptedException {
+    for (; ; Thread.sleep(Heartbeat.INTERVAL_MS)) if (hold == null) Threads.quietly(heartbeat::write);
   }
 
   private Hold storageProblem(Exception cause) {

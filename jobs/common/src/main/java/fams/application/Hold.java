@@ -22,6 +22,7 @@ final class Hold extends Exception {
     OUTDATED,
     LEFT_BEHIND,
     OTHER_CLUSTER,
+    IN_USE,
     OTHER_TOPIC,
     SINK_AHEAD,
     UNCLAIMED,

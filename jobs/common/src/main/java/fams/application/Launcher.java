@@ -91,6 +91,7 @@ public final class Launcher {
       for (; ; Thread.sleep(FILES_MS)) findChangedFile();
     });
     clearance.await();
+    if (settings.runsOnCluster()) daemon("fams-ops-heartbeat", clearance::keepHeartbeat);
     if (schedule != null) awaitNextRun();
     say("starting the application");
     startedNs = System.nanoTime();

@@ -77,6 +77,41 @@ public class CheckpointTest {
   }
 
   @Test
+  public void refusesACheckpointThatHasMissedAFailoverUntilItIsReset() throws Exception {
+    Path dir = folder.newFolder().toPath();
+    Path run = folder.newFolder().toPath();
+    Checkpoint checkpoint = new Checkpoint(new DirectoryStorage(dir), dir.toString(), "a", run.resolve("app-a.checkpoint"));
+    checkpoint.open("c", false);
+    Files.createFile(dir.resolve("state"));
+    LocalFiles.replace(run.resolve("app-a.failovers"), "1\n", false);
+    assertEquals(Hold.Problem.LEFT_BEHIND, assertThrows(Hold.class, () -> checkpoint.open("c", false)).problem);
+    LocalFiles.replace(run.resolve("reset"), dir + "\n\n" + Long.MAX_VALUE + "\n", false);
+    checkpoint.resetIfRequested(run.resolve("reset"), checkpoint::eraseDirectory);
+    checkpoint.open("c", false);
+    Files.createFile(dir.resolve("state"));
+    checkpoint.open("c", false);
+  }
+
+  @Test
+  public void dropsARequestForACheckpointWithTheHeartbeatOfAnotherCluster() throws Exception {
+    Checkpoint checkpoint = movedCheckpoint("b", null);
+    Heartbeat production = new Heartbeat(checkpoint, 0);
+    production.write();
+    Path request = folder.newFile().toPath();
+    new Heartbeat(checkpoint, 1).requireNoneOfOtherCluster("drill", request);
+    Thread writer = new Thread(() -> {
+      while (Files.exists(request)) Threads.quietly(production::write);
+    });
+    writer.setDaemon(true);
+    writer.start();
+    new Heartbeat(checkpoint, 1000).requireNoneOfOtherCluster("cluster", request);
+    assertTrue(Files.exists(request));
+    assertEquals(Hold.Problem.IN_USE, assertThrows(Hold.class, () -> new Heartbeat(checkpoint, 2000).requireNoneOfOtherCluster("drill", request)).problem);
+    assertFalse(Files.exists(request));
+    writer.join(60_000);
+  }
+
+  @Test
   public void takesACurrentCopyAndKeepsItAfterARestart() throws Exception {
     for (Checkpoint checkpoint : new Checkpoint[] {movedCheckpoint("b", null), movedCheckpoint("b", "lost")}) {
       assertTrue(checkpoint.open("cluster", false));

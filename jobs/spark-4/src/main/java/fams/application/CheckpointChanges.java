@@ -58,7 +58,8 @@ final class CheckpointChanges {
     JsonNode request = OffsetsFile.parse(text);
     if (request.path("format").asInt() != 1)
       throw new Hold(Hold.Problem.UNKNOWN_FORMAT, checkpoint.location(), "cannot be changed, because " + requestFile + " has an unknown format");
-    for (JsonNode change : request.path("changes")) apply(change, request.path("clusterId").asText());
+    if (request.path(Checkpoint.FAILOVERS).asLong() < checkpoint.failovers()) Launcher.say("discarding the changes of the checkpoint from before the last failover");
+    else for (JsonNode change : request.path("changes")) apply(change, request.path("clusterId").asText());
     // A command may have added a change in the meantime.
     if (!text.equals(LocalFiles.read(requestFile))) {
       apply(requestFile);
@@ -87,6 +88,7 @@ final class CheckpointChanges {
       record.put(APPLIED, String.join(",", applied.subList(Math.max(0, applied.size() - MAX_APPLIED), applied.size())));
       // The ids of the topics still guard the offsets that were not translated.
       record.put("cluster", clusterId);
+      if (chosen.isObject()) record.put(Checkpoint.FAILOVERS, Long.toString(checkpoint.failovers()));
       checkpoint.write(record);
     }
     if (chosen.isObject()) checkpoint.accept();

@@ -73,6 +73,14 @@ public class CheckpointChangesTest {
   }
 
   @Test
+  public void aRequestFromBeforeTheLastFailoverIsDiscarded() throws Exception {
+    files.write(Checkpoint.FAILOVERS, "1\n");
+    apply(install());
+    assertEquals(20, offset());
+    assertEquals(Hold.Problem.LEFT_BEHIND, assertThrows(Hold.class, () -> checkpoint.open("old", true)).problem);
+  }
+
+  @Test
   public void aMoveDiscardsTheUncommittedBatchAndKeepsTheOriginal() throws Exception {
     apply(MOVE);
     assertEquals("v1\n{}\n7\n{\"t\":{\"0\":120}}", files.read("work/q/offsets/2"));

@@ -1,0 +1,99 @@
+// Restores the state of a plain program. Files that have survived stay; lost ones, or those of a named program, come from the backup.
+// Invariant: its groups continue at the offsets that they had when its files were saved, or the plan says why not.
+import type { ApplicationRestore, CheckpointRestoreContext } from '../../../backup/flows/participants.js';
+import { filesOf, type SavedCheckpoint } from '../../../backup/live/checkpoint-files.js';
+import { matchesAnyPattern } from '../../../../model/queries/topic-patterns.js';
+import { formatList } from '../../../../util/text.js';
+import type { ApplicationCheckpoint } from '../../model/checkpoint.js';
+import { classifyFiles, programDescriptionSchema, type PlainProgram, type ProgramDescription } from '../../model/program-state.js';
+import { noSavedStateError, runningError, unchanged } from './outcomes.js';
+import { commitGroupPositions, describeGroupPositions, translateProgramGroups, type GroupPosition } from './program-offsets.js';
+import { chooseSaved } from './saved.js';
+import type { Translation } from './translate.js';
+
+interface SavedState {
+  readonly saved: SavedCheckpoint;
+  readonly description: ProgramDescription;
+  readonly positions: readonly GroupPosition[];
+  readonly translation: Translation;
+}
+
+export async function planProgramRestore(
+  application: ApplicationCheckpoint,
+  program: PlainProgram,
+  context: CheckpointRestoreContext,
+): Promise<ApplicationRestore> {
+  const { name, isCache, isWorking, current, next } = application;
+  const isNamed = context.named.includes(name);
+  if (isCache && !isNamed) return unchanged(name);
+  const { chosen, warnings } = await chooseSaved(name, context, async (saved): Promise<SavedState | null> => {
+    const description = programDescriptionSchema.safeParse(saved.description).data;
+    return description ? { saved, description, ...(await translateProgramGroups(description.groups, saved.entry.at, context)) } : null;
+  });
+  if (isNamed) {
+    if (chosen === null) throw noSavedStateError(name, context, warnings);
+    if (isWorking) throw runningError(name);
+    const { hasState } = classifyFiles(await program.next.list(), context.topicIds.keys());
+    const replaces = hasState ? [`This replaces its files on ${next.host}, in ${next.location} and in its working directory.`] : [];
+    return planInstall(name, program, chosen, [...warnings, ...replaces], context);
+  }
+  const inputs = await restoredInputsOf(program, context);
+  const { isOutdated, record } = await current.read();
+  const files = classifyFiles(await program.current.list(), context.topicIds.keys());
+  // Without a start, the files are those of an earlier run of the restore, which sets the offsets of the topics again.
+  const hasSurvived = files.hasState && !isOutdated && 'start' in record;
+  if (chosen === null) {
+    if (inputs.length === 0 || files.caches.length > 0) return unchanged(name, ...warnings);
+    const effect = hasSurvived
+      ? 'Its files stay, and may count restored records twice.'
+      : 'If it keeps any in files, it continues at its offsets without them.';
+    return unchanged(name, ...warnings, `The backup does not have its state. ${effect}`);
+  }
+  const readsSelected = chosen.description.groups.some(({ offsets }) => offsets.some(({ topic }) => context.topics.includes(topic)));
+  const isAffected = inputs.length > 0 || (!files.hasState && (context.isWholeBackup || readsSelected));
+  if (!isAffected) return unchanged(name);
+  const goBack = `To go back to its saved state and offsets, run "fams-ops stop ${name}", and restore with --applications ${name}.`;
+  if (hasSurvived)
+    return unchanged(
+      name,
+      `It keeps its files on ${current.host}, which do not fit its restored offsets in ${formatList(inputs)}. ${goBack}`,
+    );
+  if (isWorking) return unchanged(name, `It is running without its saved state. ${goBack}`);
+  return planInstall(name, program, chosen, warnings, context);
+}
+
+/** The topics in which this run sets the offsets of a group that the program may use. */
+async function restoredInputsOf({ access }: PlainProgram, { topics, logOf }: CheckpointRestoreContext): Promise<readonly string[]> {
+  const logs = await Promise.all(topics.map(logOf));
+  return logs.flatMap((log) =>
+    log?.isFinished === false && log.copy.groups.some(({ name }) => matchesAnyPattern(name, access.patterns)) ? [log.copy.topic] : [],
+  );
+}
+
+async function planInstall(
+  name: string,
+  { next }: PlainProgram,
+  { saved, positions, translation }: SavedState,
+  warnings: readonly string[],
+  context: CheckpointRestoreContext,
+): Promise<ApplicationRestore> {
+  const { ahead } = translation;
+  return {
+    name,
+    checkpoint: 'restored',
+    savedAt: new Date(saved.entry.at).toISOString(),
+    warnings: [
+      ...warnings,
+      ...(await describeGroupPositions(positions, context)),
+      ...(ahead.length === 0 ? [] : [`It has read records of ${formatList(ahead)} that are not restored. They stay in its state.`]),
+      ...translation.warnings,
+    ],
+    // The program is held from before its offsets change until it has the files that belong with them.
+    apply: async () => {
+      await next.stage(filesOf(saved));
+      await next.hold('none');
+      await commitGroupPositions(positions, context);
+      await next.install({ hasState: true });
+    },
+  };
+}
