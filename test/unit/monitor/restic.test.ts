@@ -1,11 +1,12 @@
 // The off-site copy with real restic and MinIO on loopback.
 // @module-tag restic
-import { mkdirSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdirSync, readdirSync, renameSync, rmSync, statSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { Restic } from '../../../src/features/monitor/live/restic.js';
+import { systemClock } from '../../../src/util/clock.js';
 import { DAY_MS } from '../../../src/util/units.js';
 import { CliSandbox } from '../../cli/cli-process.js';
 import { isMinioAvailable, resticVariables } from '../../support/clients/minio.js';
@@ -13,6 +14,15 @@ import { MockReceiver } from '../../support/monitor/receiver.js';
 import { startLoopbackMinio } from '../../support/monitor/servers.js';
 
 const snapshotsSchema = z.array(z.object({ hostname: z.string() }));
+
+/** The smallest pack has the file's content. For a lost pack with trees, restic would retry for a minute. */
+function dataPackOf(repository: string): string {
+  const files = readdirSync(join(repository, 'data'), { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+  const [smallest = ''] = files
+    .map(({ parentPath, name }) => join(parentPath, name))
+    .toSorted((a, b) => statSync(a).size - statSync(b).size);
+  return smallest;
+}
 
 describe.skipIf(!isMinioAvailable())('the off-site copy', () => {
   const restServer = new MockReceiver();
@@ -78,13 +88,56 @@ describe.skipIf(!isMinioAvailable())('the off-site copy', () => {
     expect(await byHand('dump', 'latest', '/records')).toBe('two coffees');
   });
 
+  describe('in a repository that another cluster has locked', () => {
+    /** restic holds a shared lock while it reads a backup from its standard input. */
+    async function whileLocked(work: (release: () => Promise<void>) => Promise<void>): Promise<void> {
+      const other = execa('restic', ['backup', '--stdin'], { env, reject: false });
+      const release = async (): Promise<void> => {
+        other.stdin.end();
+        await other;
+      };
+      await expect.poll(() => byHand('list', 'locks', '--no-lock'), { timeout: 30_000, interval: 300 }).not.toBe('');
+      await work(release).finally(release);
+    }
+
+    it('postpones the pruning', async () => {
+      await whileLocked(async () => {
+        expect(await resticWith().prune(30 * DAY_MS)).toBe(false);
+      });
+      expect(await resticWith().prune(30 * DAY_MS)).toBe(true);
+    });
+
+    it('repeats a failed check once the lock is gone, and finds no damage', async () => {
+      const repository = join(sandbox.dir, 'shared');
+      const shared = env;
+      env = { ...env, RESTIC_REPOSITORY: repository };
+      onTestFinished(() => {
+        env = shared;
+      });
+      await resticWith().open(true);
+      await resticWith().copy();
+      const [pack, moved] = [dataPackOf(repository), join(sandbox.dir, 'moved')];
+      await whileLocked(async (release) => {
+        // To a check without a lock, a pruning looks like packs that vanish.
+        renameSync(pack, moved);
+        let waits = 0;
+        const sleep = async (): Promise<void> => {
+          waits += 1;
+          renameSync(moved, pack);
+          await release();
+        };
+        await new Restic(join(sandbox.dir, 'backup'), 'shop', 'one', env, { ...systemClock, sleep }).check();
+        expect(waits).toBe(1);
+      });
+    });
+  });
+
   it('notices that the storage has lost files', async () => {
     const restic = resticWith({ RESTIC_REPOSITORY: join(sandbox.dir, 'expiring') });
     await restic.open(true);
     await restic.copy();
     await restic.check();
-    rmSync(join(sandbox.dir, 'expiring', 'data'), { recursive: true });
-    mkdirSync(join(sandbox.dir, 'expiring', 'data'));
+    rmSync(dataPackOf(join(sandbox.dir, 'expiring')));
     await expect(restic.check()).rejects.toThrow('The off-site copy is damaged');
   });
 });

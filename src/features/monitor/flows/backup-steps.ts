@@ -91,6 +91,5 @@ export async function copyOffSite(
   await locked(directories);
   if (!prunes) return {};
   await restic.check();
-  if (settings.restic === true && settings.keepMs !== null) await restic.prune(settings.keepMs);
-  return {};
+  return settings.restic !== true || settings.keepMs === null || (await restic.prune(settings.keepMs)) ? {} : { isPruningPostponed: true };
 }

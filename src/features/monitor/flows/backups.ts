@@ -1,6 +1,7 @@
 // The monitor's backups and off-site copies, one after the other.
+import { z } from 'zod';
 import { DAY_MS, HOUR_MS } from '../../../util/units.js';
-import { anyResult, BACKUP_MS, runStep } from '../live/steps.js';
+import { BACKUP_MS, runStep } from '../live/steps.js';
 import { afterRun, followsFromOutage, isGapDelivered, isJobDue, newJob, OFF_SITE, type BackupTarget } from '../model/jobs.js';
 import type { BackupSettings } from '../model/settings.js';
 import { backupResultSchema, type Job, type StepError } from '../model/state.js';
@@ -11,6 +12,8 @@ const REMEDIES: Readonly<Record<string, string>> = {
   OUTPUT_FAILED:
     'Free up space or fix the permissions, but delete no file of the backup. Or shorten monitor.backup.keep, and lower its reserve until a backup has pruned.',
 };
+
+const copyResultSchema = z.object({ isPruningPostponed: z.boolean().optional() });
 
 const jobOf = ({ state }: MonitorContext, name: string): Job => state.jobs[name] ?? newJob(Date.now());
 
@@ -69,8 +72,8 @@ export async function runDueJobs(context: MonitorContext, targets: readonly Back
       prunes,
     } as const;
     const deadlineMs = Math.max(copyMs, Math.min(backup.everyMs, DAY_MS));
-    const { error } = await runStep(step, anyResult, { inventory: context.files.inventory, deadlineMs }, context.program);
-    if (prunes && error === null) context.update({ prunedAt: Date.now() });
+    const { value, error } = await runStep(step, copyResultSchema, { inventory: context.files.inventory, deadlineMs }, context.program);
+    if (prunes && error === null && value.isPruningPostponed !== true) context.update({ prunedAt: Date.now() });
     return error;
   });
 }

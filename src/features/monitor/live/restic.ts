@@ -3,11 +3,15 @@ import { resolve } from 'node:path';
 import { execa } from 'execa';
 import { z } from 'zod';
 import { AppError, errorMessageOf } from '../../../errors/app-error.js';
+import { systemClock, type Clock } from '../../../util/clock.js';
+import { poll } from '../../../util/poll.js';
 import { HOUR_MS } from '../../../util/units.js';
 import { isResticVariable, withoutSecrets } from '../model/secrets.js';
 
 /** restic retries an unreachable repository for a quarter of an hour. */
 const OPEN_MS = 60_000;
+/** For the check or the pruning of another cluster in the same repository. */
+const LOCK_WAIT = { timeoutMs: 600_000, intervalMs: 10_000 };
 const MAX_OUTPUT_CHARS = 500;
 /** The directory may be a mount point, whose lost+found only root can read. */
 const EXCLUDED = ['.lock-*', '.partial', 'lost+found'];
@@ -24,14 +28,20 @@ export const resticVariablesOf = (env: NodeJS.ProcessEnv): Readonly<Record<strin
     }),
   );
 
+/** restic before 0.17 has no exit code for it. */
+const isLocked = (error: unknown): boolean => errorMessageOf(error).includes('repository is already locked');
+const isDamage = (error: unknown): boolean => errorMessageOf(error).includes('repository contains errors');
+
 export class Restic {
   private readonly directory: string;
   private readonly tag: string;
   private readonly backupTag: string;
   private readonly variables: Readonly<Record<string, string>>;
+  private readonly clock: Clock;
 
-  constructor(directory: string, cluster: string, backupId: string, env: NodeJS.ProcessEnv) {
+  constructor(directory: string, cluster: string, backupId: string, env: NodeJS.ProcessEnv, clock = systemClock) {
     this.directory = directory;
+    this.clock = clock;
     this.tag = `fams-ops-${cluster}`;
     this.backupTag = `backup-${backupId}`;
     this.variables = resticVariablesOf(env);
@@ -51,7 +61,7 @@ export class Restic {
 
   /** @throws AppError BACKUP_INVALID if the directory has begun anew, because its copy would hide the earlier backup from a restore */
   async copy(): Promise<void> {
-    const listing = await this.run(['snapshots', '--json', '--tag', this.tag, '--path', this.directory]);
+    const listing = await this.runOnceUnlocked(['snapshots', '--json', '--tag', this.tag, '--path', this.directory]);
     const earlier = snapshotsSchema.parse(JSON.parse(listing))?.findLast(({ tags }) => tags.some((tag) => tag.startsWith('backup-')));
     if (earlier !== undefined && !earlier.tags.includes(this.backupTag))
       throw new AppError(
@@ -64,26 +74,42 @@ export class Restic {
           ],
         },
       );
-    await this.run(['backup', '--tag', this.tag, '--tag', this.backupTag, ...EXCLUDED.flatMap((pattern) => ['--exclude', pattern]), '.']);
+    await this.runOnceUnlocked([
+      'backup',
+      '--tag',
+      this.tag,
+      '--tag',
+      this.backupTag,
+      ...EXCLUDED.flatMap((pattern) => ['--exclude', pattern]),
+      '.',
+    ]);
   }
 
   /** A copy trusts restic's index, so it succeeds even if the storage has deleted files that its snapshot needs. */
   async check(): Promise<void> {
-    // Its exclusive lock would fail the copies of other clusters in the same repository.
-    await this.run(['check', '--no-lock']).catch((error: unknown) => {
-      if (!errorMessageOf(error).includes('repository contains errors')) throw error;
+    try {
+      // Without the exclusive lock, the check does not delay the copies of other clusters. But it then sees their pruning as damage.
+      await this.run(['check', '--no-lock']).catch(async (error: unknown) => {
+        if (!isDamage(error)) throw error;
+        await this.runOnceUnlocked(['check']);
+      });
+    } catch (error) {
+      if (!isDamage(error)) throw error;
       throw new AppError('COMMAND_FAILED', 'The off-site copy is damaged, and may not be restorable: "restic check" has found errors.', {
         todo: [
           'Remove any rule of the storage that expires or archives files. Then export a new RESTIC_REPOSITORY, and run "fams-ops monitor install".',
         ],
       });
-    });
+    }
   }
 
-  /** Touches only the snapshots of this backup and directory. restic counts back from the newest one. */
-  async prune(keepMs: number): Promise<void> {
+  /**
+   * Touches only the snapshots of this backup and directory. restic counts back from the newest one.
+   * @returns false if another client is using the repository, so that nothing was pruned
+   */
+  async prune(keepMs: number): Promise<boolean> {
     const hours = Math.ceil(keepMs / HOUR_MS);
-    await this.run([
+    const args = [
       'forget',
       '--tag',
       `${this.tag},${this.backupTag}`,
@@ -96,7 +122,25 @@ export class Restic {
       '--keep-within-daily',
       `${hours}h`,
       '--prune',
-    ]);
+    ];
+    return (await this.runUnlessLocked(args)) !== null;
+  }
+
+  private runUnlessLocked(args: readonly string[]): Promise<string | null> {
+    return this.run(args).catch((error: unknown) => {
+      if (isLocked(error)) return null;
+      throw error;
+    });
+  }
+
+  private async runOnceUnlocked(args: readonly string[]): Promise<string> {
+    const output = await poll(
+      () => this.runUnlessLocked(args),
+      (result) => result !== null,
+      { ...LOCK_WAIT, clock: this.clock },
+    );
+    // If the repository is still locked, restic's error names the holder.
+    return output ?? this.run(args);
   }
 
   private async run(args: readonly string[], timeout = 0): Promise<string> {
