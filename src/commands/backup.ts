@@ -11,7 +11,7 @@ export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
   static override description =
     'Saves committed records, topic configs, consumer group offsets, the totals of the example streaming job, ACLs and quotas to a local directory. Each further run adds only what is new, and fetches missing files again. Exits with 3 if something could not be saved.';
   static override examples = [
-    example('/backups/shop --keep 30d', 'Back up all topics and prune old files'),
+    example('/backups/shop --keep 30d', 'Back up all topics, and keep deleted records for 30 days'),
     example('/backups/shop --check', 'Verify the files; needs no cluster'),
     example('./move --bootstrap-server old:9092', 'Back up a cluster that fams-ops does not manage'),
   ];
@@ -21,7 +21,7 @@ export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
     exclude: excludedTopicsFlag,
     keep: Flags.string({
       helpValue: 'DURATION',
-      summary: 'Delete files that are older than this, such as 30d. The latest values in compacted topics are kept.',
+      summary: 'Prune the records that Kafka deleted longer ago than this, such as 30d. What Kafka still has is never pruned.',
     }),
     check: Flags.boolean({
       exclusive: ['topics', 'exclude', 'keep', 'check-every', 'allow', 'bootstrap-server', 'metrics-file'],

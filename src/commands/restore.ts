@@ -26,7 +26,7 @@ export default class Restore extends BaseCommand<typeof Restore, RestoreResult> 
       summary: 'Replace the checkpoints of these applications with the saved ones. Restores no topic unless --topics names it.',
     }),
     copy: Flags.string({ helpValue: 'ID', summary: 'Restore this copy of a topic. "backup --check" lists the copies.' }),
-    as: Flags.string({ helpValue: 'NAME', summary: 'Restore the one selected topic under this name, without group offsets.' }),
+    as: Flags.string({ helpValue: 'NAME', summary: 'Restore the one selected topic under this name, without group offsets or retention.' }),
     until: Flags.string({ helpValue: 'TIME', summary: 'In each partition, stop before the first record that is newer than this.' }),
     staging: Flags.boolean({
       summary: 'Restore only the records, and leave retention and compaction off. For each round of a migration but the last.',

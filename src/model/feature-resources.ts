@@ -7,6 +7,8 @@ export interface FeatureResources {
   readonly topics: readonly string[];
   /** The topics whose consumers run on another cluster, so that their groups are inactive here. */
   readonly unconsumedTopics: readonly string[];
+  /** Absent if the cluster is not part of a pair. */
+  readonly mirror?: { readonly role: 'primary' | 'standby'; readonly topics: readonly string[] };
   /** The principals of the feature's certificates. */
   readonly principals: readonly string[];
   readonly ownsAcl: (acl: Acl) => boolean;

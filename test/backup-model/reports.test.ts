@@ -113,9 +113,9 @@ describe('the plan of a restore', () => {
     begin({ inherits: true });
     await backUp();
     const target = new MemoryCluster(false);
-    target.createTopic(topic, 4, { 'retention.ms': '1000' });
+    target.createTopic(topic, 4, { 'retention.ms': '60000000' });
     const notes = (await world.commands.restore(target, {})).result?.notes.join('\n');
-    expect(notes).toContain('partitions 4 (was 1), delete.retention.ms 86400000 (was 3600000), retention.ms 1000 (was 345600000)');
+    expect(notes).toContain('partitions 4 (was 1), delete.retention.ms 86400000 (was 3600000), retention.ms 60000000 (was 345600000)');
     expect(notes).toContain('new records with a key may go to another partition');
     expect(await notesOf()).toContain('min.insync.replicas 2 (was 1)');
   });

@@ -108,6 +108,12 @@ async function run(
     world.report('verify sees an unfinished restore', describeExit(exit));
   if (target !== undefined && exit.result !== null && isRestoreUnfinished(target))
     world.report('verify accepts a finished restore', describeExit(exit));
+  if (target !== undefined && exit.result !== null && written.length > 0 && !cluster.isCompacted(target)) {
+    const retentionMs = Number(cluster.setting(target, 'retention.ms'));
+    const oldest = target.partitions.flatMap((log) => log.readable().slice(0, 1));
+    const expired = oldest.filter(({ time }) => retentionMs >= 0 && time < cluster.now - retentionMs);
+    world.reportAny('retention keeps what a restore has written', ledger.name, [...idsOf(expired)]);
+  }
   if (flags.as !== null && offsetsOf(world, topic) !== offsets) world.report('--as leaves the groups alone', offsetsOf(world, topic));
   if (flags.as !== null && offsetsOf(world, flags.as) !== '') world.report('--as leaves the groups alone', offsetsOf(world, flags.as));
   if (wasPossible && !exit.wasInterrupted && world.damage.length === 0) {

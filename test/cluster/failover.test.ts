@@ -112,6 +112,21 @@ describeCluster('a standby cluster', { hosts: 2, generation: KAFKA_4, deploy: 'n
     expect((await west.fams.succeed('provision')).result.changes).toBe(0);
   });
 
+  it('restores a mirrored topic from the backup of the new primary', async () => {
+    const dir = join(bed.home, 'pair');
+    await east.fams.succeed('backup', dir);
+    await produce(west, 10);
+    await west.fams.succeed('backup', join(dir, 'cluster-west'));
+    const restore = ['restore', dir, '--topics', 'orders', '--as', 'copy'] as const;
+    expect((await west.fams.succeed(...restore, '--plan')).result.topics).toMatchObject([{ records: acknowledged.length }]);
+    // The monitor goes on backing up the standby, whose backup is then the later one.
+    await expectEqualLogs();
+    await east.fams.succeed('backup', dir);
+    const { result } = await west.fams.succeed(...restore, '--yes');
+    expect(result).toMatchObject({ source: 'west', topics: [{ newRecords: acknowledged.length }] });
+    await west.fams.succeed('topics', 'delete', 'copy', '--confirm', 'copy');
+  });
+
   it('fails back, and every group has read each record once', async () => {
     await east.fams.succeed(...manual('failover -i east.yaml'), '--yes');
     await produce(east, 30);

@@ -155,6 +155,8 @@ describe.each([
     cluster.sandbox.write(cluster.inventory, inventory().replace(/^kafka:\n/m, `${local}kafka:\n${indented}`));
     await cluster.exitWith(0, 'provision');
     await cluster.exitWith(0, 'backup', 'move', ...source('reader.properties'));
+    await cluster.exitWith(0, 'restore', 'move', '--staging', '--yes');
+    expect(aclLines(await cluster.tool('acls', '--list'))).toContainEqual(expect.stringMatching(/prices.*User:audit.*READ.*DENY/));
     await cluster.exitWith(0, 'restore', 'move', '--staging', '--acls', '--yes');
     cluster.sandbox.write(cluster.inventory, inventory().replace(/^ {2}# (- \{ name)/gm, '  $1'));
     await cluster.run('provision');

@@ -1,7 +1,8 @@
 // backup: saves the records, configs, group offsets, ACLs and quotas of a running cluster to a directory. It only reads from the cluster.
 import { resolve } from 'node:path';
-import { newerBackupNotes, openBackup, requireIntactIdentityFile } from '../live/directory.js';
+import { openBackup, requireIntactIdentityFile, type Backup } from '../live/directory.js';
 import { damagedBackupError } from '../live/files.js';
+import { openWithPeers } from '../live/pair.js';
 import { describeDamage } from '../live/partition-files.js';
 import { BackupPartition, firstRecordsOf, timeRangeOf, type TimeRange } from '../live/partition-reader.js';
 import { AppError, errorReasonOf } from '../../../errors/app-error.js';
@@ -44,7 +45,24 @@ export async function backUpFrom(source: BackupSource, options: BackupOptions): 
 
 /** Verifies every file against its checksum and the manifest. Needs no cluster. @throws AppError BACKUP_INVALID */
 export async function checkBackup(dir: string, flow: FlowOptions): Promise<Outcome<BackupResult>> {
-  const opened = await openBackup(resolve(dir));
+  const opened = await openWithPeers(resolve(dir), openBackup);
+  let result = await checkFiles(opened, flow);
+  for (const peer of opened.peers) {
+    const { topics, applications, checkedFiles, missing, notes } = await checkFiles(peer, flow);
+    const cluster = peer.identity.source;
+    result = {
+      ...result,
+      topics: [...result.topics, ...topics.map((topic) => ({ ...topic, cluster }))],
+      applications: [...result.applications, ...applications.map((application) => ({ ...application, cluster }))],
+      checkedFiles: (result.checkedFiles ?? 0) + (checkedFiles ?? 0),
+      missing: [...result.missing, ...missing.map((reason) => `${cluster}: ${reason}`)],
+      notes: [...result.notes, ...notes, `${peer.dir} has the backup of ${cluster} from after a failover. A restore reads both.`],
+    };
+  }
+  return outcomeOf(null, result);
+}
+
+async function checkFiles(opened: Backup, flow: FlowOptions): Promise<BackupResult> {
   await requireIntactIdentityFile(opened);
   const partitions = await inspectCopies(opened.dir, opened.manifest.copies);
   const { checkedFiles, damaged } = await verifyChecksums(partitions, flow);
@@ -58,7 +76,8 @@ export async function checkBackup(dir: string, flow: FlowOptions): Promise<Outco
     ...checkpoints.errors,
   ];
   // A backup that has pruned in the meantime has not damaged anything.
-  if (errors.length > 0 && (await openBackup(opened.dir)).manifest.at !== opened.manifest.at) return checkBackup(dir, flow);
+  const latest = errors.length > 0 ? await openBackup(opened.dir) : opened;
+  if (latest.manifest.at !== opened.manifest.at) return checkFiles(latest, flow);
   if (errors.length > 0) throw combined(errors);
   const readers = new Map<string, BackupPartition[]>(opened.manifest.copies.map(({ directory }) => [directory, []]));
   for (const { copy, files } of partitions) readers.get(copy.directory)?.push(new BackupPartition(files.segments));
@@ -66,13 +85,13 @@ export async function checkBackup(dir: string, flow: FlowOptions): Promise<Outco
   for (const [copy, own] of readers) ranges.set(copy, timeRangeOf(await firstRecordsOf(own), own));
   const summary = summarizeBackup(opened);
   const topics = summary.topics.map((topic) => ({ ...topic, timeRange: ranges.get(topic.copy) ?? null }));
-  return outcomeOf(null, {
+  return {
     ...summary,
     topics,
     applications: await summarizeCheckpoints(opened.dir, entries),
     checkedFiles: checkedFiles + checkpoints.checkedFiles,
-    notes: [...opened.manifest.copies.flatMap(gapNotes), ...unlistedFileNotes(partitions), ...(await newerBackupNotes(opened))],
-  });
+    notes: [...opened.manifest.copies.flatMap(gapNotes), ...unlistedFileNotes(partitions)],
+  };
 }
 
 function combined(errors: readonly AppError[]): AppError {

@@ -1,20 +1,25 @@
 // restore: writes the topics of a backup into the cluster, proves the result by reading it back, and restores the group offsets.
 import { resolve } from 'node:path';
-import { newerBackupNotes, type Backup } from '../live/directory.js';
+import type { BackupWithPeers } from '../live/pair.js';
 import { sumOver } from '../model/manifest.js';
 import type { TimeRange } from '../live/partition-reader.js';
 import { openBackupForRestore } from '../live/rebuild.js';
 import { AppError } from '../../../errors/app-error.js';
-import { pluralize } from '../../../util/text.js';
+import { isStaging } from '../../../model/queries/topics.js';
+import type { Acl } from '../../../model/acls.js';
+import { formatAcl } from '../../../model/queries/acls.js';
+import { escapeInvisibleChars, pluralize } from '../../../util/text.js';
 import { applyAndRecordChange, type ChangeRecord } from '../../../run/reconcile/recorded-change.js';
 import type { ApplicationRestore, BackupFeatures, RestoredApplication } from './participants.js';
-import { findUnmanagedAccess, restoreAccess, type UnmanagedAccess } from './restore/access.js';
+import { findUnmanagedAccess, readDenialsOf, restoreAccess, type UnmanagedAccess } from './restore/access.js';
 import { restoredPartitionsOf, RestoreLedger, restoreRecords, type RestoredPartition } from './restore/apply.js';
 import { selectTopics } from './restore/choose.js';
 import { groupsOf, restoreGroups, type RestoredGroup } from './restore/groups.js';
 import { restoreHotList } from './restore/hot-list.js';
+import { combineBackups } from './restore/pair.js';
 import { recordsToWrite, type RestoreRequest } from './restore/plan-topic.js';
 import { planRestore, type RestorePlan } from './restore/plan.js';
+import { raisedRetentionOf, withConfigs } from './restore/retention.js';
 import { observeTarget, type RestoreTarget } from './restore/target.js';
 import { applyFinalConfigs } from './restore/topic-setup.js';
 import { requireConfirmation } from '../../../run/confirm.js';
@@ -77,7 +82,7 @@ export interface RestoreResult {
 export async function restore(options: RestoreOptions, features: BackupFeatures): Promise<Outcome<RestoreResult>> {
   const backup = await openBackupForRestore(resolve(options.dir), options.allowDataLoss);
   // Reports a wrong --topics or --as before connecting to any host.
-  selectTopics(backup, options);
+  selectTopics(combineBackups(backup, { ...options, cluster: null, begunFrom: () => undefined }), options);
   const subject = [backup.dir, ...(options.staging ? ['--staging'] : [])];
   return withCommandRun({ command: 'restore', subject, installs: null, hostPolicy: SKIP_UNREACHABLE }, options, (run) =>
     restoreInto(backup, options, {
@@ -93,7 +98,11 @@ export interface RestoreCluster {
   readonly underLock: <T>(record: ChangeRecord, work: (target: RestoreTarget) => Promise<T>) => Promise<T>;
 }
 
-export async function restoreInto(backup: Backup, options: RestoreOptions, cluster: RestoreCluster): Promise<Outcome<RestoreResult>> {
+export async function restoreInto(
+  backup: BackupWithPeers,
+  options: RestoreOptions,
+  cluster: RestoreCluster,
+): Promise<Outcome<RestoreResult>> {
   const target = await cluster.observe();
   const { name: clusterName } = target.resolved.cluster;
   const { result: planned } = await prepare(backup, options, target);
@@ -124,11 +133,20 @@ export async function restoreInto(backup: Backup, options: RestoreOptions, clust
 interface PreparedRestore {
   readonly plan: RestorePlan;
   readonly result: RestoreResult;
+  /** The ACLs that are restored before the records, also without --acls. */
+  readonly denials: readonly Acl[];
 }
 
-async function prepare(backup: Backup, options: RestoreOptions, target: RestoreTarget): Promise<PreparedRestore> {
+async function prepare(opened: BackupWithPeers, options: RestoreOptions, target: RestoreTarget): Promise<PreparedRestore> {
+  const staged = new Set(target.metadata.topics.filter(isStaging).map(({ name }) => name));
+  const begunFrom = (topic: string): string | undefined =>
+    staged.has(options.as ?? topic) ? target.records.get(options.as ?? topic)?.backup : undefined;
+  const backup = combineBackups(opened, { ...options, cluster: target.resolved.cluster.name, begunFrom });
   const plan = await withProgressMessage(target.sink, 'Planning the restore', () => planRestore(backup, options, target));
   const { access, notes } = await findUnmanagedAccess(backup.manifest, target);
+  // In the source cluster itself, a missing ACL was removed on purpose. In an open one, a first ACL would shut out every other client.
+  const needsDenials = backup.identity.clusterId !== target.ids.cluster && target.resolved.cluster.access !== 'open';
+  const denials = readDenialsOf(access.acls, needsDenials ? plan.topics.map(({ name }) => name) : []);
   const result: RestoreResult = {
     source: backup.identity.source,
     at: new Date(backup.manifest.at).toISOString(),
@@ -153,28 +171,34 @@ async function prepare(backup: Backup, options: RestoreOptions, target: RestoreT
     connectors: plan.feature.names,
     applications: plan.applications.map(({ name, checkpoint, savedAt, warnings }) => ({ name, checkpoint, savedAt, warnings })),
     hotList: false,
-    access: { ...access, restored: options.acls },
-    notes: [...plan.notes, ...notes, ...(await newerBackupNotes(backup))],
+    access: { ...access, acls: access.acls.filter((acl) => !denials.includes(acl)), restored: options.acls },
+    notes: [
+      ...plan.notes,
+      ...notes,
+      ...denials.map((acl) => `This ACL is restored with its topic: ${escapeInvisibleChars(formatAcl(acl))}`),
+    ],
   };
-  return { plan, result };
+  return { plan, result, denials };
 }
 
 /** Plans again, because another run may have changed the cluster before the lock was acquired. */
 async function apply(
-  backup: Backup,
+  backup: BackupWithPeers,
   options: RestoreOptions,
   target: RestoreTarget,
 ): Promise<{ readonly result: RestoreResult; readonly isComplete: boolean }> {
   const began = target.clock.now();
-  const { plan, result } = await prepare(backup, options, target);
+  const now = (): number => target.now + target.clock.now() - began;
+  const { plan, result, denials } = await prepare(backup, options, target);
+  if (denials.length > 0) await restoreAccess({ acls: denials, quotas: [] }, target);
   const ledger = new RestoreLedger(target);
-  if (plan.topics.length > 0) await restoreRecords(plan.topics, backup, ledger, target, !options.staging);
+  if (plan.topics.length > 0) await restoreRecords(plan.topics, ledger, target, !options.staging);
   if (options.acls) await restoreAccess(result.access, target);
   const topics = result.topics.map((topic) => ({ ...topic, partitions: restoredPartitionsOf(ledger.get(topic.name)) }));
   const written = { ...result, applied: true, topics };
   if (options.staging) return { result: written, isComplete: plan.isComplete };
   const groups = await withProgressMessage(target.sink, 'Restoring the group offsets', () =>
-    restoreGroups(plan.groups, plan.topics, ledger, target, target.now + target.clock.now() - began),
+    restoreGroups(plan.groups, plan.topics, ledger, target, now()),
   );
   // Connector offsets are set before the final configs, because a rerun skips the connectors of a finished topic.
   await plan.feature.apply();
@@ -182,7 +206,9 @@ async function apply(
   for (const application of plan.applications) applications.push(await restoreApplication(application, options));
   const hotList = await restoreHotList(plan.topics, target);
   await applyFinalConfigs(
-    plan.topics.filter(({ isFinished }) => !isFinished),
+    plan.topics
+      .filter(({ isFinished }) => !isFinished)
+      .map((topic) => withConfigs(topic, raisedRetentionOf(topic, topic.extent, target, now()))),
     target,
   );
   const notes = [...result.notes, ...(hotList === null ? [] : [hotList.note])];

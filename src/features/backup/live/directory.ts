@@ -4,7 +4,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { AppError, errorMessageOf } from '../../../errors/app-error.js';
+import { AppError } from '../../../errors/app-error.js';
 import { formatList } from '../../../util/text.js';
 import {
   damagedBackupError,
@@ -103,21 +103,6 @@ export async function openBackup(dir: string): Promise<Backup> {
     where: { file: dir },
     todo: identity === null ? ['Check the path, or create a backup there with "fams-ops backup DIR".'] : REBUILD_REMEDY,
   });
-}
-
-/** After a failover, the monitor backs up the new primary to a subdirectory, which a restore of this backup does not read. */
-export async function newerBackupNotes({ dir, manifest }: Backup): Promise<readonly string[]> {
-  const names = (await listDirectory(dir)).filter((name) => name.startsWith('cluster-'));
-  const notesOn = async (path: string): Promise<readonly string[]> => {
-    try {
-      const other = await openBackup(path);
-      if (other.manifest.at <= manifest.at) return [];
-      return [`${path} has a newer backup, made of ${other.identity.source} after a failover. Restore the mirrored topics from there.`];
-    } catch (error) {
-      return [`${path} may have newer records from after a failover, but cannot be opened. ${errorMessageOf(error)}`];
-    }
-  };
-  return (await Promise.all(names.map((name) => notesOn(join(dir, name))))).flat();
 }
 
 export interface ClaimedDirectory {

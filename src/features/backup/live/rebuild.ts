@@ -5,6 +5,7 @@ import { copyIdOf, EMPTY_PARTITION, newCopy } from '../model/copies.js';
 import { openBackup, readIdentity, type Backup } from './directory.js';
 import { isDamage, listDirectory } from './files.js';
 import { directorySchema, topicNameSchema, type PartitionCopy, type TopicCopy } from '../model/manifest.js';
+import { openWithPeers, type BackupWithPeers } from './pair.js';
 import { inspectPartition } from './partition-files.js';
 import { copyDirOf, listSegments, type Segment } from './segments.js';
 import { sumOf } from '../../../util/collections.js';
@@ -13,11 +14,13 @@ export const REBUILT_MANIFEST =
   'The manifest was missing or damaged, and was rebuilt from the data files. They do not hold topic configs, group offsets or empty partitions.';
 
 /** @param allowDataLoss whether to do without a lost manifest @throws AppError BACKUP_INVALID */
-export const openBackupForRestore = (dir: string, allowDataLoss: boolean): Promise<Backup> =>
-  openBackup(dir).catch((error: unknown) => {
-    if (allowDataLoss && isDamage(error)) return openWithoutManifest(dir, error);
-    throw error;
-  });
+export const openBackupForRestore = (dir: string, allowDataLoss: boolean): Promise<BackupWithPeers> =>
+  openWithPeers(dir, (path) =>
+    openBackup(path).catch((error: unknown) => {
+      if (allowDataLoss && isDamage(error)) return openWithoutManifest(path, error);
+      throw error;
+    }),
+  );
 
 /** Nothing is written, and every topic counts as existing. */
 async function openWithoutManifest(dir: string, cause: AppError): Promise<Backup> {

@@ -5,7 +5,13 @@ const count = z.int().min(0);
 const checksum = z.string().regex(/^[0-9a-f]{64}$/);
 
 /** The entry in the manifest, which gives the name of the index. */
-export const checkpointEntrySchema = z.object({ application: z.string().regex(/^\w[\w-]*$/), at: count, sha256: checksum });
+export const checkpointEntrySchema = z.object({
+  application: z.string().regex(/^\w[\w-]*$/),
+  at: count,
+  sha256: checksum,
+  /** On the newest entry: when a run first found that the cluster no longer has the application. */
+  removedAt: count.optional(),
+});
 
 const dataFileSchema = z.object({ sha256: checksum, bytes: count });
 

@@ -97,6 +97,8 @@ const copySchema = z.object({
   inherited: z.record(z.string(), z.string()).optional(),
   /** The restore that filled the topic. While `source` is set, a restore uses that copy instead of this one. */
   restore: z.object({ id: z.string(), source: directorySchema.nullable() }).optional(),
+  /** The role of the cluster for this topic at the last run. Absent without a standby, and before 0.11.0. */
+  mirror: z.enum(['primary', 'standby', 'none']).optional(),
   partitions: z.array(partitionSchema).max(1_000_000),
   groups: z.array(groupSchema),
   /** The calculator's snapshot in base64, if this is its input topic. */

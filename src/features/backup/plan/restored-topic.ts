@@ -1,5 +1,6 @@
 // A topic that a restore has filled gets a new copy, which must neither lack nor hide the records of the source copy of that restore.
 import type { TopicCopy, PartitionCopy, OffsetRange } from '../model/manifest.js';
+import { isQuixChangelog } from '../../../model/queries/quix-streams.js';
 import { retentionOf } from '../../../model/queries/topic-settings.js';
 import { startOffsetOf, isVerified, type RestoreRecord } from '../model/restore-record.js';
 import type { SourceTopic } from '../model/source-topic.js';
@@ -24,7 +25,8 @@ export function restoreOriginOf({ topic: { restore: record }, closed }: TopicRun
  * only to a new copy. @returns null if it supplies nothing
  */
 export function reusableRangesOf({ copy, topic }: TopicRun, record: RestoreRecord): readonly OffsetRange[] | null {
-  if (topic.configs === null) return null;
+  // The files of a Quix Streams changelog have headers that the restore has dropped.
+  if (topic.configs === null || isQuixChangelog(topic.topic)) return null;
   const { cleanup, compacted } = retentionOf(topic.configs);
   if (cleanup === 'compact' || (compacted === true && copy.partitions.length > 0)) return null;
   return topic.partitions.map(({ first, end }, partition) => {

@@ -19,10 +19,12 @@ const LAST_PRINTABLE_TIME = Date.UTC(9999, 11, 30);
 /** The closing line has the time zone. */
 const withoutZone = (iso: string | undefined): string => (iso === undefined ? '-' : formatIsoTime(iso).slice(0, -' +00:00'.length));
 
+const onCluster = (name: string, cluster: string | undefined): string => (cluster === undefined ? name : `${name} on ${cluster}`);
+
 function applicationLines({ applications, checkedFiles }: BackupResult): readonly string[] {
   const unlessCheck = (cell: string): readonly string[] => (checkedFiles === null ? [cell] : []);
-  const rows = applications.map(({ name, checkpoints, savedAt, bytes, newBytes }) => [
-    name,
+  const rows = applications.map(({ name, cluster, checkpoints, savedAt, bytes, newBytes }) => [
+    onCluster(name, cluster),
     String(checkpoints),
     withoutZone(savedAt),
     ...unlessCheck(formatDecimalBytes(newBytes)),
@@ -34,8 +36,8 @@ function applicationLines({ applications, checkedFiles }: BackupResult): readonl
 export function formatBackupResult(result: BackupResult): string {
   const { topics, checkedFiles, prunedBytes, directory, source, at } = result;
   const isCheck = checkedFiles !== null;
-  const rows = topics.map(({ name, copy, state, lastBackup, timeRange, partitions, records, newRecords, bytes, groups }) => [
-    state === 'latest' ? name : `${name} (${state})`,
+  const rows = topics.map(({ name, cluster, copy, state, lastBackup, timeRange, partitions, records, newRecords, bytes, groups }) => [
+    onCluster(name, cluster) + (state === 'latest' ? '' : ` (${state})`),
     ...[partitions, records, ...(isCheck ? [] : [newRecords])].map(String),
     formatDecimalBytes(bytes),
     String(groups.length),

@@ -85,6 +85,7 @@ export function mirrorResourcesOf(resolved: Recorded): FeatureResources {
     topics: record === null ? [] : [...MIRROR_TOPICS, ...mirrored],
     // mirror.groups judges the offsets of their groups.
     unconsumedTopics: record?.role === 'standby' ? mirrored : [],
+    ...(record !== null && record.role !== 'none' && { mirror: { role: record.role, topics: mirrored } }),
     principals: [MIRROR_WRITER],
     ownsAcl: (acl) => belongsToMirror(acl, record),
     withoutOwnAccess: (state) => withoutMirrorAccess(state, resolved),

@@ -75,7 +75,7 @@ const backupSchema = z.strictObject({
     "Directory of the backup on the monitor's machine.",
   ),
   every: duration('Time from the start of one backup to the next.', '1s', '31d', DEFAULTS.backup),
-  keep: duration('Prune what is older than this, as with "backup --keep". Default: keep everything.', '1h', '36500d'),
+  keep: duration('How long records stay after Kafka has deleted them, as with "backup --keep". Default: keep everything.', '1h', '36500d'),
   exclude: z.array(z.string()).meta({ description: 'Topics to leave out; * matches any text.' }).optional(),
   reserve: validatedStringSchema(
     (text) => (parseBytes(text) > 0 ? undefined : { message: 'is not a size', hint: 'Use a size such as 20GB.' }),
@@ -153,5 +153,5 @@ const backupSettingsOf = ({
 export function checkMonitor({ cluster, problems }: FeatureRuleContext): void {
   const { keepMs = null, everyMs = 0 } = cluster.monitor?.backup ?? {};
   if (keepMs !== null && keepMs < everyMs)
-    problems.error(['monitor', 'backup', 'keep'], 'is shorter than every, so each backup would prune the previous one', 'Raise keep.');
+    problems.error(['monitor', 'backup', 'keep'], 'is shorter than every, the interval at which it is applied', 'Raise keep.');
 }

@@ -177,22 +177,13 @@ describe('backup', () => {
     expect(await backUpOn(102)).toMatchObject([{ records: 26, lost: 4 }]);
   });
 
-  it('names the backup of the other cluster of a pair while that is newer', async () => {
-    await backUpOn(100);
-    vi.spyOn(Date, 'now').mockReturnValue(101 * DAY_MS);
-    await runBackup({ ...source, name: 'west' }, { ...DEFAULTS, dir: join(dir, 'cluster-west'), topics: [], keepMs: null }, options);
-    expect((await checkBackup(dir, options)).result.notes).toEqual([expect.stringContaining('cluster-west has a newer backup')]);
-    vi.spyOn(Date, 'now').mockReturnValue(102 * DAY_MS);
-    await runBackup(source, { ...DEFAULTS, dir, topics: [], keepMs: null }, options);
-    expect((await checkBackup(dir, options)).result.notes).toEqual([]);
-  });
-
-  it('names the backup of the other cluster of a pair if it cannot be opened', async () => {
+  it('verifies the backup of the other cluster of a pair too', async () => {
     await backUpOn(100);
     const other = join(dir, 'cluster-west');
     await runBackup({ ...source, name: 'west' }, { ...DEFAULTS, dir: other, topics: [], keepMs: null }, options);
-    for (const name of readdirSync(other)) if (name.startsWith('manifest-')) rmSync(join(other, name));
-    expect((await checkBackup(dir, options)).result.notes).toEqual([expect.stringMatching(/cluster-west may have newer.*no manifest/)]);
+    expect((await checkBackup(dir, options)).result).toMatchObject({ checkedFiles: 2, topics: [{ name: 'orders' }, { cluster: 'west' }] });
+    rmSync(join(other, 'topics', 'orders'), { recursive: true });
+    await expect(checkBackup(dir, options)).rejects.toThrow('missing or damaged');
   });
 
   it('is partial while the same transaction blocks a partition', async () => {

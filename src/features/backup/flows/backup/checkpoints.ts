@@ -78,18 +78,18 @@ export interface CheckpointsAfterRun {
 }
 
 /**
- * Only a run that has saved an application's checkpoint and the records up to it drops earlier ones, so the last usable one stays. Those of
- * an application that the cluster no longer has expire like the records of a deleted topic.
+ * Only a run that has saved an application's checkpoint and the records up to it drops earlier ones, so the last usable one stays. A
+ * checkpoint expires like a record: counted from when the next one replaced it, or the application was removed.
  */
 export async function concludeCheckpoints(
   dir: string,
   { outcomes }: SavedApplications,
-  { copies, previous }: { readonly copies: readonly TopicCopy[]; readonly previous: Manifest | null },
+  { copies, previous, endedAt }: { readonly copies: readonly TopicCopy[]; readonly previous: Manifest | null; readonly endedAt: number },
   cutoff: number,
 ): Promise<CheckpointsAfterRun> {
-  const all = new Map([...(previous?.checkpoints ?? []), ...(await listCheckpoints(dir))].map((entry) => [indexPathOf(dir, entry), entry]));
+  const all = new Map([...(await listCheckpoints(dir)), ...(previous?.checkpoints ?? [])].map((entry) => [indexPathOf(dir, entry), entry]));
   const pruned = new Map<string, readonly SavedCheckpoint[]>();
-  const notes: string[] = [];
+  const [kept, notes]: [CheckpointEntry[], string[]] = [[], []];
   const byApplication = groupBy(
     [...all.values()].toSorted((a, b) => a.at - b.at),
     ({ application }) => application,
@@ -98,23 +98,28 @@ export async function concludeCheckpoints(
     const outcome = outcomes.get(application);
     const uncovered = outcome?.uncoveredBy(copies) ?? null;
     if (uncovered !== null) notes.push(uncovered);
-    if (outcome === null || uncovered !== null || (outcome === undefined && entries[0].at >= cutoff)) continue;
-    const complete = await completeCheckpoints(dir, entries);
-    if (complete.length < entries.length)
-      notes.push(
-        `Dropped ${pluralize(entries.length - complete.length, 'earlier checkpoint')} of application ${application} with lost files.`,
+    const removedAt = outcome === undefined ? (entries.at(-1)?.removedAt ?? endedAt) : undefined;
+    const isKeptBefore = (next: CheckpointEntry | undefined): boolean => (next?.at ?? removedAt ?? Infinity) >= cutoff;
+    if (outcome !== null && uncovered === null && (outcome !== undefined || !isKeptBefore(entries[1]))) {
+      const complete = await completeCheckpoints(dir, entries);
+      if (complete.length < entries.length)
+        notes.push(
+          `Dropped ${pluralize(entries.length - complete.length, 'earlier checkpoint')} of application ${application} with lost files.`,
+        );
+      pruned.set(
+        application,
+        complete.filter((_, i) => isKeptBefore(complete[i + 1]?.entry)),
       );
-    pruned.set(
-      application,
-      complete.filter((saved) => saved.entry.at >= cutoff || (outcome !== undefined && saved === complete.at(-1))),
-    );
+    }
+    const left = pruned.get(application)?.map(({ entry }) => entry) ?? entries;
+    kept.push(...left.map((entry) => ({ ...entry, removedAt: entry === left.at(-1) ? removedAt : undefined })));
   }
   return {
-    entries: [...byApplication].flatMap(([application, entries]) => pruned.get(application)?.map(({ entry }) => entry) ?? entries),
+    entries: kept,
     notes,
     prune: async () => {
       let bytes = 0;
-      for (const [application, kept] of pruned) bytes += await keepOnly(dir, application, kept);
+      for (const [application, saved] of pruned) bytes += await keepOnly(dir, application, saved);
       return bytes;
     },
   };
@@ -131,6 +136,8 @@ async function setAsideDamagedCheckpoints(dir: string, signal: AbortSignal): Pro
 
 export interface BackedUpApplication {
   readonly name: string;
+  /** Only with --check, for an entry in the backup of the other cluster of a pair. */
+  readonly cluster?: string;
   /** How many of its checkpoints the backup has. */
   readonly checkpoints: number;
   /** When the run began that has saved the newest one, ISO 8601 UTC. */

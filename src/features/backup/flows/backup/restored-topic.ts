@@ -4,8 +4,9 @@ import { EMPTY_PARTITION } from '../../model/copies.js';
 import { orIfDamaged } from '../../live/files.js';
 import { reuseRestoredRecords } from '../../live/reuse.js';
 import type { PartitionCopy, RecordMark, TopicCopy } from '../../model/manifest.js';
-import { removeSegmentsAfter, segmentsOf } from '../../live/partition-files.js';
-import { BackupPartition, hasSameRecordIndexes } from '../../live/partition-reader.js';
+import { removeSegmentsAfter } from '../../live/partition-files.js';
+import { hasSameRecordIndexes, type BackupPartition } from '../../live/partition-reader.js';
+import { openForRestore } from '../../live/restored-partition.js';
 import { partitionDirOf } from '../../live/segments.js';
 import {
   partialRestoreStatusOf,
@@ -29,7 +30,7 @@ interface OriginPartition {
 async function openOrigin(dir: string, { record, source }: RestoreOrigin, partition: number): Promise<OriginPartition | null> {
   const [saved, restored] = [source.partitions[partition], record.partitions[partition]];
   if (saved === undefined || restored === undefined) return null;
-  const reader = new BackupPartition(await segmentsOf(partitionDirOf(dir, source, partition), saved));
+  const reader = await openForRestore(partitionDirOf(dir, source, partition), saved, source.topic);
   return (await hasSameRecordIndexes(restored, saved, reader)) ? { reader, base: restored.base + saved.pruned } : null;
 }
 

@@ -101,7 +101,12 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   const existing = [...state.existing.keys()].filter((topic) => isBackedUp(topic, source));
   const merged = feature.merge(previous, { existing, ...savedTopicsOf(gaps.copies, now) });
   const mayPrune = report.failures.length === 0 && source.checkpoints !== undefined;
-  const checkpoints = await concludeCheckpoints(dir, applications, { copies: gaps.copies, previous }, mayPrune ? cutoff : -Infinity);
+  const checkpoints = await concludeCheckpoints(
+    dir,
+    applications,
+    { copies: gaps.copies, previous, endedAt },
+    mayPrune ? cutoff : -Infinity,
+  );
   const manifest: Manifest = {
     ...previous,
     ...merged.fields,
@@ -205,9 +210,15 @@ async function backUpTopics(state: SourceState, before: readonly TopicCopy[], ru
   }
   const copies = [...known.values()]
     .flat()
-    .map((copy) => (state.existing.has(copy.topic) ? copy : { ...copy, closedAt: copy.closedAt ?? now }));
+    .map((copy) => (state.existing.has(copy.topic) ? copy : { ...copy, closedAt: copy.closedAt ?? now }))
+    .map((copy) => (copy.lastBackup === now ? withMirrorRole(copy, source) : copy));
   return { copies, additions, restores };
 }
+
+const withMirrorRole = (copy: TopicCopy, { mirror }: BackupSource): TopicCopy => ({
+  ...copy,
+  mirror: mirror && (mirror.topics.includes(copy.topic) ? mirror.role : 'none'),
+});
 
 /** Without the record of a restore, its unfinished topic could be taken for the latest state. */
 function canBackUp({ topic, isStaging, restore, partitions }: SourceTopic, { missing, notes }: Report): boolean {

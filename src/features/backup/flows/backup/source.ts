@@ -18,7 +18,7 @@ import { readBrokerConfigs, type KafkaAdminContext } from '../../../../run/kafka
 import { readRestoreRecords, type RestoreRecordsRead } from '../restore-record-store.js';
 import { DATA_REQUEST_MS } from '../../../../run/transfer.js';
 import type { BackupFeatures, BackupParticipant, CheckpointSource } from '../participants.js';
-import { featureResourcesOf } from '../../../../model/feature-resources.js';
+import { featureResourcesOf, type FeatureResources } from '../../../../model/feature-resources.js';
 import { findHiddenRecords, type HiddenRecords } from './hidden-records.js';
 
 export interface BackupSource extends ReadOnlyCluster {
@@ -36,6 +36,8 @@ export interface BackupSource extends ReadOnlyCluster {
   readonly restoreRecords: () => Promise<RestoreRecordsRead>;
   /** Null if records have their own timestamps, or there are no samples. @param since time of the previous backup, or 0 */
   readonly samples: (since: number) => Promise<OffsetSamples | null>;
+  /** Absent if the cluster is not part of a pair. */
+  readonly mirror?: FeatureResources['mirror'];
   readonly participant?: BackupParticipant;
   /** Absent if fams-ops does not manage the cluster. */
   readonly checkpoints?: readonly CheckpointSource[];
@@ -56,6 +58,7 @@ export function inventorySource(
     name: cluster.name,
     isLegacy,
     internalTopics: [...cluster.topics.filter(({ internal }) => internal).map(({ name }) => name), ...features.internalTopics],
+    mirror: featureResourcesOf(resolved).mirror,
     participant: features.backupParticipantOf(resolved, live),
     checkpoints: features.checkpointSourcesOf({ resolved, facts, live }, admin),
     findUnsavedCheckpoints: () => features.findUnsavedCheckpoints(resolved, admin),

@@ -10,6 +10,8 @@ import type { BackedUpApplication } from './checkpoints.js';
 
 export interface BackedUpTopic extends TopicAdditions {
   readonly name: string;
+  /** Only with --check, for an entry in the backup of the other cluster of a pair. */
+  readonly cluster?: string;
   /** The id of this copy of the topic, for restore --copy. */
   readonly copy: string;
   readonly partitions: number;

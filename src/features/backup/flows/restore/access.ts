@@ -56,6 +56,16 @@ export async function findUnmanagedAccess(
   };
 }
 
+/** The Deny ACLs without which a user could read restored records that it could not read in the source cluster. */
+export const readDenialsOf = (acls: readonly Acl[], topics: readonly string[]): readonly Acl[] =>
+  acls.filter(
+    ({ permission, operation, resourceType, resourceName, patternType }) =>
+      permission === 'Deny' &&
+      resourceType === 'Topic' &&
+      ['Read', 'All'].includes(operation) &&
+      topics.some((topic) => (patternType === 'Prefixed' ? topic.startsWith(resourceName) : [topic, '*'].includes(resourceName))),
+  );
+
 export async function restoreAccess({ acls, quotas }: UnmanagedAccess, { admin }: RestoreTarget): Promise<void> {
   if (acls.length > 0) await admin.users?.createAcls(acls);
   await admin.users?.alterQuotas(quotas);

@@ -1,6 +1,5 @@
 // Carries out a restore under the cluster lock: stage the topics, record the restore, write, read back, and finish.
 import { randomUUID } from 'node:crypto';
-import type { Backup } from '../../live/directory.js';
 import { restoreIdOf, type RecordedPartition, type RestoreRecord } from '../../model/restore-record.js';
 import { isStaging } from '../../../../model/queries/topics.js';
 import { AppError } from '../../../../errors/app-error.js';
@@ -54,7 +53,6 @@ export class RestoreLedger {
 
 export async function restoreRecords(
   topics: readonly TopicRestore[],
-  backup: Backup,
   ledger: RestoreLedger,
   target: RestoreTarget,
   isLastRound: boolean,
@@ -63,7 +61,7 @@ export async function restoreRecords(
   const open = topics.filter(({ isFinished }) => !isFinished);
   const producerId = await target.retrier.run(() => target.admin.log.newProducerId());
   // Staging overwrites the configs of an existing topic, so they are recorded first. A new topic has no id until it is created.
-  await ledger.update(open, (topic) => recordOf(topic, backup, producerId, target.ids));
+  await ledger.update(open, (topic) => recordOf(topic, producerId, target.ids));
   await stageTopics(open, target, isLastRound);
   const ids = await awaitTopicIds(open, target);
   await ledger.update(open, ({ name }, record) => record && { ...record, isPending: undefined, topicId: ids.topics.get(name) ?? null });
@@ -107,12 +105,12 @@ const recordedPartitionsOf = (
     gapRecords: copy.partitions[one.partition]?.gaps?.records,
   }));
 
-function recordOf(topic: TopicRestore, { identity }: Backup, producerId: number, ids: ClusterIds): RestoreRecord {
-  const { name, copy, record, finalConfig } = topic;
+function recordOf(topic: TopicRestore, producerId: number, ids: ClusterIds): RestoreRecord {
+  const { name, backup, copy, record, finalConfig } = topic;
   return {
     id: record === undefined ? randomUUID() : restoreIdOf(record),
     isPending: record === undefined,
-    backup: identity.id,
+    backup: backup.identity.id,
     copy: copy.directory,
     topicId: ids.topics.get(name) ?? null,
     producerId: record?.producerId ?? producerId,

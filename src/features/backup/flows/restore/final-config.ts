@@ -8,6 +8,7 @@ import { validateConfigValue } from '../../../../inventory/rules/values.js';
 import { kafkaReleaseOf } from '../../../../kafka/index.js';
 import type { Topic } from '../../../../model/cluster.js';
 import type { TopicState } from '../../../../model/observed.js';
+import { DAY_MS } from '../../../../util/units.js';
 import type { RestoreTarget } from './target.js';
 
 export interface RestoredTopicName {
@@ -21,8 +22,12 @@ export interface RestoredTopicName {
 const LIMIT_KEYS = ['retention.ms', 'retention.bytes', 'max.message.bytes'];
 const asLimit = (value: string | undefined): number => (Number(value) < 0 ? Infinity : Number(value));
 
+/** Kafka 0.8 has no value for an unlimited retention.ms. */
+const CENTURY_MS = String(36_500 * DAY_MS);
+
 /**
- * The inventory wins, then an existing topic's own configs, then those in the backup that the target supports.
+ * The inventory wins, then an existing topic's own configs, then those in the backup that the target supports. A topic that --as creates
+ * is there for its old records, so it has no retention.
  * @param earlier what an unfinished restore has recorded
  */
 export function finalConfigOf(topic: RestoredTopicName, earlier: Topic['config'] | undefined, target: RestoreTarget): Topic['config'] {
@@ -41,7 +46,9 @@ export function finalConfigOf(topic: RestoredTopicName, earlier: Topic['config']
     return isPortable && definition !== undefined && validateConfigValue(value, definition) === undefined;
   });
   const minIsr = defaultMinIsr(layoutOf(topic, target).replicationFactor);
-  const saved = { ...Object.fromEntries(portable), [MIN_ISR_KEY]: String(minIsr) };
+  const noLimit = known['retention.ms'] && validateConfigValue('-1', known['retention.ms']) !== undefined ? CENTURY_MS : '-1';
+  const unlimited = name !== copy.topic && { 'retention.ms': noLimit, 'retention.bytes': '-1' };
+  const saved = { ...Object.fromEntries(portable), ...unlimited, [MIN_ISR_KEY]: String(minIsr) };
   return declared?.derived === true ? { ...saved, ...own, ...declared.config } : (declared?.config ?? own ?? saved);
 }
 

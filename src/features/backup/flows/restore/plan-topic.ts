@@ -1,19 +1,19 @@
 // Plans the restore of one topic: which copy it uses, and the offset at which each partition resumes.
 import type { Backup } from '../../live/directory.js';
 import type { PartitionCopy, TopicCopy } from '../../model/manifest.js';
-import { inspectPartition, segmentsOf, withGaps } from '../../live/partition-files.js';
-import { BackupPartition, hasSameRecordIndexes } from '../../live/partition-reader.js';
+import { inspectPartition, withGaps } from '../../live/partition-files.js';
+import { hasSameRecordIndexes, type BackupPartition } from '../../live/partition-reader.js';
+import { openForRestore } from '../../live/restored-partition.js';
 import { isVerified, startOffsetOf, type RecordedPartition, type RestoreRecord } from '../../model/restore-record.js';
 import { partitionDirOf } from '../../live/segments.js';
 import { isStaging, isRepartitionTopic } from '../../../../model/queries/topics.js';
-import { retentionOf } from '../../../../model/queries/topic-settings.js';
 import { AppError } from '../../../../errors/app-error.js';
 import { pluralize } from '../../../../util/text.js';
 import type { Topic } from '../../../../model/cluster.js';
 import type { TopicState } from '../../../../model/observed.js';
 import { partitionName, type PartitionId } from '../../../../model/plan/replicas.js';
 import { copyChoiceNotes, type RestoreSelection, type TopicCopies } from './choose.js';
-import { finalConfigOf, finalSettingsOf, type RestoredTopicName } from './final-config.js';
+import { finalConfigOf, type RestoredTopicName } from './final-config.js';
 import type { RestoreTarget } from './target.js';
 import { formatLocalTime } from '../../../../util/local-time.js';
 import { sumOf } from '../../../../util/collections.js';
@@ -41,6 +41,8 @@ export interface PartitionRestore extends PartitionId {
 }
 
 export interface TopicRestore extends RestoredTopicName {
+  /** The backup that has the copy. */
+  readonly backup: Backup;
   /** Undefined if this restore has not begun. */
   readonly record: RestoreRecord | undefined;
   /** The offsets that this or an earlier restore has committed for the topic. */
@@ -99,7 +101,7 @@ export async function planTopicRestore(copies: TopicCopies, chosen: TopicCopy, c
       if (isEmpty && error instanceof AppError && error.code === 'DATA_REFUSED') return null;
       throw error;
     });
-    if (continued !== null && !(isEmpty && mustStartOver(continued, chosen, context))) return continued;
+    if (continued !== null && !(isEmpty && mustStartOver(continued, chosen))) return continued;
   } else if (!isEmpty)
     throw begun === undefined
       ? foreignDataError(name, 'it has records that no restore from this backup has written', ...copyChoiceNotes(copies, chosen))
@@ -109,17 +111,14 @@ export async function planTopicRestore(copies: TopicCopies, chosen: TopicCopy, c
   return planFrom(chosen, undefined, existing, context);
 }
 
-/** Kafka has deleted all restored records. They are written again, unless newer records exist or retention would delete them at once. */
-function mustStartOver(topic: TopicRestore, chosen: TopicCopy, { request, target }: PlanContext): boolean {
+/** Kafka has deleted all restored records. They are written again, unless newer records exist. */
+function mustStartOver(topic: TopicRestore, chosen: TopicCopy): boolean {
   const { copy, partitions, state } = topic;
   if (partitions.every(({ first, verified }) => first <= startOffsetOf(verified))) return false;
   if (state !== undefined && isStaging(state)) return true;
   // Kafka Streams purges a repartition topic by itself, and would process its records again.
   if (isRepartitionTopic(topic.name)) return false;
-  if (recordsToWrite(topic) > 0) return chosen.directory !== copy.directory;
-  const { ms } = retentionOf(finalSettingsOf(topic, target));
-  const hasExpired = ms !== null && partitions.every(({ reader }) => reader.maxTime < target.now - ms);
-  return request.staging || !hasExpired || chosen.partitions.some(({ records }, i) => records > (copy.partitions[i]?.records ?? 0));
+  return recordsToWrite(topic) === 0 || chosen.directory !== copy.directory;
 }
 
 async function planFrom(
@@ -136,12 +135,12 @@ async function planFrom(
   const wasVerified = record !== undefined && isVerified(record) && (!isStaged || record.id !== undefined);
   const partitions: PartitionRestore[] = [];
   for (const [partition, saved] of copy.partitions.entries()) {
-    const reader = new BackupPartition(await segmentsOf(partitionDirOf(backup.dir, copy, partition), saved));
+    const reader = await openForRestore(partitionDirOf(backup.dir, copy, partition), saved, name);
     const { first = 0, end = 0 } = bounds[partition] ?? {};
     const place = { topic: name, partition, reader, first, from: end };
     partitions.push(await planPartition(place, saved, record?.partitions[partition], { until: request.until, wasVerified }));
   }
-  const topic = { name, copy, state, record, ownCommits: stored?.commits, partitions };
+  const topic = { name, backup, copy, state, record, ownCommits: stored?.commits, partitions };
   const resumed = partitions.find(({ from, to }) => from > to);
   if (resumed !== undefined && (recordsToWrite(topic) > 0 || (request.staging && !isStaged))) throw foreignRecordsError(resumed);
   return {

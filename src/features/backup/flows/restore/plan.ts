@@ -1,5 +1,4 @@
 // Plans a restore: refuses what cannot work, and lists what the user should know first.
-import type { Backup } from '../../live/directory.js';
 import { firstRecordsOf, timeRangeOf, recordsOfSlice, type TimeRange, type BatchSlice } from '../../live/partition-reader.js';
 import { KAFKA_INTERNAL_TOPICS } from '../../../../model/queries/internal-topics.js';
 import { collisionKey } from '../../../../model/queries/topics.js';
@@ -10,9 +9,12 @@ import { inspectCopies } from '../backup/repair.js';
 import { chooseCopy, otherCopyNotes, restoredStateNotes, selectTopics } from './choose.js';
 import { groupNotes } from './group-notes.js';
 import { readTargetGroups, translateGroups, type TranslatedGroup } from './groups.js';
+import type { CombinedBackup } from './pair.js';
 import { foreignRecordsError, planTopicRestore, type RestoreRequest, type TopicRestore } from './plan-topic.js';
+import { reviewQuixChangelogs } from './quix-changelogs.js';
+import { raisedRetentionOf, restoredExtentOf, withConfigs, type RestoredExtent } from './retention.js';
 import type { RestoreTarget } from './target.js';
-import { copyProblems, missingRecordNotes, settingNotes, untilNotes } from './topic-notes.js';
+import { copyProblems, lastRoundProblems, missingRecordNotes, retentionNotes, settingNotes, untilNotes } from './topic-notes.js';
 import { featureResourcesOf } from '../../../../model/feature-resources.js';
 import type { ApplicationRestore, ParticipantRestore } from '../participants.js';
 import { effectiveConfigOf } from '../../model/copies.js';
@@ -24,7 +26,7 @@ import { writeError } from './write-partition.js';
 import { checkpointRestoreContextOf } from './restored-logs.js';
 
 export interface RestorePlan {
-  readonly topics: readonly (TopicRestore & { readonly timeRange: TimeRange | null })[];
+  readonly topics: readonly (TopicRestore & { readonly timeRange: TimeRange | null; readonly extent: RestoredExtent })[];
   readonly groups: readonly TranslatedGroup[];
   readonly feature: ParticipantRestore;
   readonly applications: readonly ApplicationRestore[];
@@ -33,40 +35,47 @@ export interface RestorePlan {
   readonly notes: readonly string[];
 }
 
-export async function planRestore(backup: Backup, request: RestoreRequest, target: RestoreTarget): Promise<RestorePlan> {
+export async function planRestore(backup: CombinedBackup, request: RestoreRequest, target: RestoreTarget): Promise<RestorePlan> {
   const selected = selectTopics(backup, request);
   const { isLegacy } = backup.identity;
+  const names = selected.topics.map(([{ topic }]) => topic);
+  const sources = new Set(names.map(backup.backupOf));
   // After the loss of a host, the last backup is partial for the very checkpoint that is to be restored.
-  const problems = new Set(request.applications.length > 0 && selected.topics.length === 0 ? [] : backup.manifest.missing);
-  const notes = [...selected.notes];
+  const problems = new Set(
+    (names.length > 0 || request.applications.length > 0 ? [...sources] : [backup]).flatMap(({ manifest }) => manifest.missing),
+  );
+  const notes = [...selected.notes, ...backup.notesOn(names)];
   const topics: RestorePlan['topics'][number][] = [];
   for (const copies of selected.topics) {
     requireOrdinaryTopic(request.as ?? copies[0].topic, target);
     requireDistinctName(request.as ?? copies[0].topic, topics, target);
-    const { copy, other } = await chooseCopy(backup, copies, request);
-    const topic = await planTopicRestore(copies, copy, { backup, request, target });
+    const source = backup.backupOf(copies[0].topic);
+    const { copy, other } = await chooseCopy(source, copies, request);
+    const topic = await planTopicRestore(copies, copy, { backup: source, request, target });
     await requireRecordsFit(topic, isLegacy, target);
     const readers = topic.partitions.map(({ reader }) => reader);
     const firsts = await firstRecordsOf(readers);
-    topics.push({ ...topic, timeRange: timeRangeOf(firsts, readers) });
+    const extent = await restoredExtentOf(topic);
+    const raised = raisedRetentionOf(topic, extent, target, target.now);
+    topics.push({ ...topic, timeRange: timeRangeOf(firsts, readers), extent });
     for (const problem of copyProblems(topic.copy)) problems.add(problem);
+    if (!request.staging && request.until === null) for (const problem of lastRoundProblems(topic)) problems.add(problem);
     notes.push(
       ...missingRecordNotes(topic),
       ...(request.until === null ? [] : await untilNotes(topic, request.until, other)),
       ...otherCopyNotes(copies, copies.find(({ directory }) => directory === topic.copy.directory) ?? copy),
       ...(topic.record === undefined ? restoredStateNotes(copies, topic.copy) : []),
-      ...(topic.isFinished ? [] : settingNotes(topic, firsts, isLegacy, target)),
+      ...(topic.isFinished
+        ? []
+        : [...settingNotes(withConfigs(topic, raised), firsts, isLegacy, target), ...retentionNotes(topic, raised, target)]),
     );
   }
-  notes.push(
-    ...unlistedFileNotes(
-      await inspectCopies(
-        backup.dir,
-        topics.map(({ copy }) => copy),
-      ),
-    ),
-  );
+  for (const source of sources) {
+    const copies = topics.filter((topic) => topic.backup === source).map(({ copy }) => copy);
+    notes.push(...unlistedFileNotes(await inspectCopies(source.dir, copies)));
+  }
   const groups = request.staging ? [] : await translateGroups(topics);
+  notes.push(...reviewQuixChangelogs(topics, groups, target, request.allowDataLoss));
   const feature = await target.participant(backup.manifest, topics, request);
   const applications = request.staging ? [] : await target.planCheckpoints(checkpointRestoreContextOf(backup, request, topics, target));
   if (feature.names.length === 0 && applications.every(({ apply }) => apply === null)) requireWork(topics, groups, request);

@@ -2,17 +2,18 @@
 import { partitionName } from '../../../../model/plan/replicas.js';
 import type { Backup } from '../../live/directory.js';
 import { orIfDamaged } from '../../live/files.js';
-import { segmentsOf } from '../../live/partition-files.js';
-import { BackupPartition, hasSameRecordIndexes } from '../../live/partition-reader.js';
+import { hasSameRecordIndexes } from '../../live/partition-reader.js';
+import { openForRestore } from '../../live/restored-partition.js';
 import { partitionDirOf } from '../../live/segments.js';
 import { isVerified } from '../../model/restore-record.js';
 import type { CheckpointRestoreContext, RestoredLog } from '../participants.js';
 import { commitGroup, readTargetGroups } from './groups.js';
+import type { CombinedBackup } from './pair.js';
 import type { RestoreRequest, TopicRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
 
 export function checkpointRestoreContextOf(
-  backup: Backup,
+  backup: CombinedBackup,
   request: RestoreRequest,
   topics: readonly TopicRestore[],
   target: RestoreTarget,
@@ -25,7 +26,7 @@ export function checkpointRestoreContextOf(
     isWholeBackup: request.applications.length + request.topics.length === 0 && request.copy === null && request.as === null,
     topics: [...logs.keys()],
     topicIds: target.ids.topics,
-    logOf: async (topic) => logs.get(topic) ?? earlierRestoreOf(topic, backup, target).catch(orIfDamaged(null)),
+    logOf: async (topic) => logs.get(topic) ?? earlierRestoreOf(topic, backup.backupOf(topic), target).catch(orIfDamaged(null)),
     logStartsOf: async (partitions) => {
       // A broker rejects a partition that a request has twice.
       const distinct = [...new Map(partitions.map((one) => [partitionName(one), one])).values()];
@@ -53,7 +54,7 @@ async function earlierRestoreOf(
   const partitions: RestoredLog['partitions'][number][] = [];
   for (const [partition, restored] of record.partitions.entries()) {
     const saved = copy.partitions[partition];
-    const reader = saved && new BackupPartition(await segmentsOf(partitionDirOf(dir, copy, partition), saved));
+    const reader = saved && (await openForRestore(partitionDirOf(dir, copy, partition), saved, topic));
     if (saved === undefined || reader === undefined || !(await hasSameRecordIndexes(restored, saved, reader))) return null;
     partitions.push({ reader, base: restored.base + saved.pruned, to: restored.verifiedTo });
   }

@@ -2,8 +2,10 @@
 import { compactionOf, effectiveConfigOf } from '../../model/copies.js';
 import { sumOver, type TopicCopy } from '../../model/manifest.js';
 import { startOffsetOf } from '../../model/restore-record.js';
-import { isStaging } from '../../../../model/queries/topics.js';
+import { isRestoreUnfinished, isStaging } from '../../../../model/queries/topics.js';
 import { retentionOf } from '../../../../model/queries/topic-settings.js';
+import type { Topic } from '../../../../model/cluster.js';
+import { readableSetting } from '../../../../plan/consequences/drop-rules.js';
 import { pluralize } from '../../../../util/text.js';
 import { decodeContent, type RawRecord } from '../../../../wire/kafka-4/raw-batch.js';
 import { gapNotes } from '../backup/gaps.js';
@@ -19,6 +21,12 @@ const present = (notes: Notes): readonly string[] => notes.filter((note) => note
 /** Why the copy may lack records that Kafka had at its last backup. */
 export const copyProblems = ({ topic, directory, failures, isUnfinished }: TopicCopy): readonly string[] =>
   failures.length === 0 && isUnfinished === true ? [`No backup has completed copy ${directory} of ${topic}.`] : failures;
+
+/** No later round of a migration adds the acknowledged records that follow an open transaction. */
+export const lastRoundProblems = ({ copy, state }: TopicRestore): readonly string[] =>
+  state !== undefined && isStaging(state) && !isRestoreUnfinished(state) && sumOver(copy, 'heldBack') > 0
+    ? [`A transaction was open in ${copy.topic}. Once it has ended, run "fams-ops backup" and this command again.`]
+    : [];
 
 export function missingRecordNotes({ name, copy, partitions }: TopicRestore): readonly string[] {
   const [pruned, lost, heldBack] = [sumOver(copy, 'pruned'), sumOver(copy, 'lost'), sumOver(copy, 'heldBack')];
@@ -94,6 +102,19 @@ function differences(topic: TopicRestore, target: RestoreTarget): readonly strin
   });
 }
 
+/** @param raised the limits that keep the restored records */
+export function retentionNotes(topic: TopicRestore, raised: Topic['config'], target: RestoreTarget): readonly string[] {
+  const { config, inherited } = finalSettingsOf(topic, target);
+  const changes = Object.keys(raised).map(
+    (key) => `${key} ${readableSetting(raised, key)} instead of ${readableSetting({ ...inherited, ...config }, key)}`,
+  );
+  const declared = target.resolved.cluster.topics.some(({ name }) => name === topic.name);
+  return present([
+    changes.length > 0 &&
+      `To keep its restored records, ${topic.name} gets ${changes.join(' and ')}. Once they may be deleted, ${declared ? '' : 'declare the topic and '}run "fams-ops provision".`,
+  ]);
+}
+
 /** @param firsts the first record of each partition */
 export function settingNotes(
   topic: TopicRestore,
@@ -102,8 +123,7 @@ export function settingNotes(
   target: RestoreTarget,
 ): readonly string[] {
   const { name, copy, state } = topic;
-  const { cleanup, compacted = cleanup === 'compact', ms, bytes } = retentionOf(finalSettingsOf(topic, target));
-  const expired = target.hasHeadersAndTimes && ms !== null && firsts.some(({ time }) => time >= 0 && time < target.now - ms);
+  const { cleanup, compacted = cleanup === 'compact', ms } = retentionOf(finalSettingsOf(topic, target));
   const hasKeys = firsts.some(({ content }) => decodeContent(content).key !== null);
   const [wasCompacted, changed, { partitions }] = [compactionOf(copy) === true, differences(topic, target), layoutOf(topic, target)];
   const declared = target.resolved.cluster.topics.find((one) => one.name === name)?.partitions;
@@ -116,11 +136,6 @@ export function settingNotes(
     hasKeys &&
       after > copy.partitions.length &&
       `${name} will have ${after} partitions but had ${copy.partitions.length}, so new records with a key may go to another partition than the restored ones.`,
-    expired &&
-      `Once the restore is finished, retention.ms=${ms} will delete the oldest records of ${name}. To keep them, raise it first or use --staging.`,
-    bytes !== null &&
-      copy.partitions.some((saved) => saved.bytes > bytes) &&
-      `Once the restore is finished, retention.bytes=${bytes} will delete the oldest records of ${name}.`,
     compacted &&
       // Kafka 0.8 accepts records without a key in a compacted topic, and its log cleaner is off by default.
       (!wasCompacted || (isLegacy && target.hasHeadersAndTimes)) &&
