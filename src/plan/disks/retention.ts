@@ -81,16 +81,19 @@ export function planRetentionRepair(
         hurried.map(({ end }) => end),
       ),
     ],
-    consequences: [...groupBy(cuts, ({ replica }) => replica.topic)].map(([topic, own]) => ({
-      kind: 'deletes-data',
-      key: `expired segments of ${topic}`,
-      text: `${topic}: to free a full disk, segments that are past the inventory's retention are deleted now: ${formatList(
-        deletedOffsetsOf(own).map((offsets) => describeOffsets(topic, offsets)),
-        10,
-      )}`,
-    })),
+    consequences: consequencesOf(cuts),
   };
 }
+
+const consequencesOf = (cuts: readonly Cut[]): readonly Consequence[] =>
+  [...groupBy(cuts, ({ replica }) => replica.topic)].map(([topic, own]) => ({
+    kind: 'deletes-data',
+    key: `expired segments of ${topic}`,
+    text: `${topic}: to free a full disk, segments that are past the inventory's retention are deleted now: ${formatList(
+      deletedOffsetsOf(own).map((offsets) => describeOffsets(topic, offsets)),
+      10,
+    )}`,
+  }));
 
 /** A dynamic default overrides the file, and cannot be read in an outage. So a default retention counts only if this run lowers it. */
 function newDefaultsOf(
