@@ -8,8 +8,6 @@ const parse = (...users: readonly object[]): ParsedInventory =>
     home: '/home/operator',
     specs: componentSpecs,
   });
-const overlaps = ({ warnings }: ParsedInventory): number =>
-  warnings.filter(({ message }) => message.includes('default group prefix')).length;
 
 it('accepts any non-empty text, unlike topic names', () => {
   const names = ['billing:eu', 'a b/ü*', '-$(x)"', 'a*b'];
@@ -18,8 +16,11 @@ it('accepts any non-empty text, unlike topic names', () => {
   expect(() => parse({ name: 'app', read: ['a:b'] })).toThrow(expect.objectContaining({ code: 'INVENTORY_INVALID' }));
 });
 
-it("warns if a user's default group prefix matches another user's groups, unless groups are listed", () => {
+it("refuses a default group prefix that matches another user's groups, unless groups are listed", () => {
   const other = { name: 'shop-eu', read: ['*'] };
-  expect(overlaps(parse({ name: 'shop', read: ['*'] }, other))).toBe(1);
-  expect(overlaps(parse({ name: 'shop', read: ['*'], groups: ['shop'] }, other))).toBe(0);
+  const problems = [{ hint: "List this user's groups explicitly, for example groups: [shop]." }].map((one): unknown =>
+    expect.objectContaining(one),
+  );
+  expect(() => parse({ name: 'shop', read: ['*'] }, other)).toThrow(expect.objectContaining({ code: 'INVENTORY_INVALID', problems }));
+  expect(parse({ name: 'shop', read: ['*'], groups: ['shop'] }, other).cluster.users).toHaveLength(2);
 });
