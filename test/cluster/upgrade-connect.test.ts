@@ -117,7 +117,13 @@ describeCluster('upgrade of connectors and credentials from 0.7.0', options, ({ 
     await expectAccess('billing');
   });
 
-  it('reports a value that the source could not convert', async () => {
+  it('reports a value that the source could not convert, if its config lets it go on', async () => {
+    const lenient = { 'event.converting.failure.handling.mode': 'warn' };
+    const connectors = CONNECT_EXAMPLE.connect.connectors.map((one, i) =>
+      i === 0 ? { ...one, config: { ...one.config, ...lenient } } : one,
+    );
+    await fams.writeInventory({ connect: { connectors } });
+    await fams.succeedDespite(MAY_WARN, 'provision');
     await expectEachRowOnce('NaN');
     const { checks } = (await fams.exitWith(3, 'verify', '--only', 'connect.records')).result;
     expect(checks.find(({ target }) => target === 'connector orders-db')?.message).toContain('has skipped 1 record in whole or in part');

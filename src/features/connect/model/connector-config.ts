@@ -8,9 +8,14 @@ import { profileOf } from './plugins/registry.js';
 import { userAclsOf } from './principals.js';
 import { withSecretKeys } from './config-values.js';
 import { isSink } from './connector-type.js';
+import { truncationSettingsOf, writesTruncations } from './truncations.js';
 
 const OVERRIDES = ['producer', 'consumer', 'admin'].map((client) => `${client}.override.`);
 const KEYSTORE_KEYS = OVERRIDES.map((prefix) => `${prefix}ssl.keystore.location`);
+
+/** The converters and transformations that have the key `replace.null.with.default`. */
+const REPLACES_NULL =
+  /(^|\.)((Exact)?JsonConverter|ExtractNewRecordState|ValueToKey|(Cast|ExtractField|InsertField|MaskField|ReplaceField|SetSchemaMetadata|TimestampConverter|HeaderFrom)\$(Key|Value))$/;
 
 /** Whether fams-ops has written this connector's config. */
 export const isManagedConnector = ({ name, config }: { readonly name: string; readonly config: ConnectorConfig }): boolean =>
@@ -27,6 +32,16 @@ export function reasonKeyIsManaged(key: string): string | null {
   return isLogin ? 'fams-ops connects each connector with its own certificate' : null;
 }
 
+/** By default, these write a column's default value in place of null. A connector's own converter does not get the worker's settings. */
+const nullPreservingDefaults = (config: ConnectorConfig): ConnectorConfig =>
+  Object.fromEntries(
+    Object.entries(config).flatMap(([key, type]) =>
+      /^((key|value)\.converter|transforms\..+\.type)$/.test(key) && REPLACES_NULL.test(type.trim())
+        ? [[`${key.replace(/\.type$/, '')}.replace.null.with.default`, 'false']]
+        : [],
+    ),
+  );
+
 /** @param secretFiles by config key */
 export function renderConnectorConfig(
   connector: Connector,
@@ -39,11 +54,16 @@ export function renderConnectorConfig(
   const position = declared.findIndex(({ name }) => name === connector.name);
   const earlier = declared.slice(0, Math.max(0, position)).map(({ config }) => config);
   const providerOf = (key: string): string => (Object.hasOwn(connector.secretFiles, key) ? 'secretfile' : 'secret');
+  const named = withSecretKeys(connector);
+  // Only one partition keeps a TRUNCATE in order with the rows.
+  const partitions = writesTruncations(named) ? '1' : '-1';
   return {
-    ...(createsTopics && { 'topic.creation.default.partitions': '-1', 'topic.creation.default.replication.factor': '-1' }),
+    ...(createsTopics && { 'topic.creation.default.partitions': partitions, 'topic.creation.default.replication.factor': '-1' }),
     ...deadLetterDefaults(connector, cluster),
-    ...profileOf(connector.config)?.defaults?.(withSecretKeys(connector), { cluster: cluster.name, earlier }),
+    ...profileOf(connector.config)?.defaults?.(named, { cluster: cluster.name, earlier }),
+    ...nullPreservingDefaults(connector.config),
     ...connector.config,
+    ...truncationSettingsOf(named, declared.map(withSecretKeys)),
     ...clientSettingsOf(connector),
     ...Object.fromEntries([...secretFiles].map(([key, file]) => [key, `\${${providerOf(key)}:${file}}`])),
     ...Object.fromEntries(KEYSTORE_KEYS.map((key) => [key, keystoreReference(connector.name)])),

@@ -6,6 +6,7 @@ import type { Connector } from './settings.js';
 import { certificateNameOf, CONNECT_TOPICS, sinkGroupOf, WORKER_GROUP } from './names.js';
 import { connectedClientsOf } from './plugin-clients.js';
 import { isSink } from './connector-type.js';
+import { writesTruncations } from './truncations.js';
 
 type Acls = Omit<KafkaUser, 'name'>;
 
@@ -53,5 +54,13 @@ export const connectorPrincipals = (cluster: Cluster): readonly KafkaUser[] =>
     // Each task has its own transactional id. The one without a task number is used to change offsets.
     const id = `${WORKER_GROUP}-${connector.name}`;
     const { offsets } = CONNECT_TOPICS;
-    return { ...inherited, read: [...read, offsets], write: [...write, offsets], transactions: [...transactions, id, `${id}-*`] };
+    // Whether a topic can take a TRUNCATE depends on its cleanup.policy.
+    const described = writesTruncations(connector) && write.length > 0 && { describedTopics: write };
+    return {
+      ...inherited,
+      ...described,
+      read: [...read, offsets],
+      write: [...write, offsets],
+      transactions: [...transactions, id, `${id}-*`],
+    };
   });

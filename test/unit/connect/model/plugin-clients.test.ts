@@ -1,5 +1,6 @@
 // The connections, topics and ACLs that fams-ops derives for a plugin's own Kafka clients and for dead letter topics.
 import { describe, expect, it } from 'vitest';
+import { withPrefix } from '../../../../src/features/connect/model/config-values.js';
 import { describeTopicDrift } from '../../../../src/model/queries/topic-drift.js';
 import type { ConnectorConfig } from '../../../../src/features/connect/model/settings.js';
 import { connectorPrincipals } from '../../../../src/features/connect/model/principals.js';
@@ -85,7 +86,7 @@ describe('a Debezium source', () => {
 
   it.each(['other.test:9093', 'kafka.test:19093'])('keeps its connection to the other cluster at %s', (servers) => {
     const cluster = ownConnection(servers);
-    expect(Object.values(configOf(cluster)).join()).not.toContain('${kafka:');
+    expect(Object.values(withPrefix(configOf(cluster), 'schema.history.')).join()).not.toContain('${kafka:');
     expect([derivedIn(cluster).map(({ name }) => name), review(cluster).notes]).toEqual([['db'], []]);
   });
 
@@ -96,9 +97,11 @@ describe('a Debezium source', () => {
   });
 
   it('gets no further key if it has no client of its own', () => {
-    expect(Object.keys(configOf(clusterWith([postgresSource('a')]))).filter((key) => /bootstrap|history|signal|slot/.test(key))).toEqual(
-      [],
-    );
+    expect(
+      Object.keys(configOf(clusterWith([postgresSource('a', { 'skipped.operations': 't' })]))).filter((key) =>
+        /bootstrap|history|signal|slot/.test(key),
+      ),
+    ).toEqual([]);
   });
 });
 

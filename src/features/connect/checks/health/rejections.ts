@@ -13,6 +13,8 @@ export const REJECTION_LIMITS = { droppedSeconds: 86_400, deadLettersInARow: 100
 
 const RETENTION_FIX = remedy`Fill the gap in its destination from the source or a backup. Raise the retention of its topics above its longest outage.`;
 
+const TRUNCATION_FIX = 'After a TRUNCATE, empty that table in the destination, and reset the source connector.';
+
 export interface Rejections {
   /** Records that reached neither their destination nor the dead letter topic. Null while a worker runs fams-ops 0.6.0. */
   readonly dropped: number | null;
@@ -43,7 +45,7 @@ export function judgeRejections(
     const count = sumOf(drops, ({ dropped }) => dropped);
     const keep = connector.type === 'sink' ? `Set ${DEAD_LETTER_KEY} to keep such records, and` : 'Set';
     const fix = !/^all$/i.test(connector.config['errors.tolerance']?.trim() ?? '')
-      ? remedy`${ops.logs(CONNECT)} has a warning for each record or value that its plugin has dropped. It says why.`
+      ? remedy`${ops.logs(CONNECT)} has a warning for each record or value that its plugin has dropped. It says why. ${TRUNCATION_FIX}`
       : topic === ''
         ? remedy`${keep} errors.log.enable to see why they fail. Without errors.tolerance, the task stops at a bad record instead.`
         : remedy`Check ${ops.logs(CONNECT)}: records are dropped if topic ${topic} does not accept them, as without an ACL or above its max.message.bytes.`;

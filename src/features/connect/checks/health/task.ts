@@ -42,6 +42,8 @@ function knownRemedy({ name, config }: DeployedConnector, error: string): Remedy
   if (isFencingStuck(error)) return remedy`Run ${ops.restart(CONNECT)}: the leader of the workers does not recover from this.`;
   if (error.includes('RecordTooLargeException')) return remedy`${TOO_LARGE_FIX}, then run ${conditional(ops.provision)}.`;
   if (profileOf(config)?.missingTopic?.test(error) === true) return remedy`Run ${conditional(ops.provision)} to create the topic.`;
+  const badValue = profileOf(config)?.badValue;
+  if (badValue?.error.test(error) === true) return remedy`${badValue.advice}. Then run ${conditional(ops.provision)}.`;
   const lost = profileOf(config)?.lostPosition?.find((one) => one.error.test(error));
   if (lost === undefined) return undefined;
   return remedy`${lost.advice(config)} Then run ${conditional(destroys('fams-ops connectors reset', name))}, which copies everything again.`;

@@ -11,6 +11,7 @@ import type {
   PluginFamily,
   PluginTopic,
   SourceOutput,
+  TruncationSupport,
 } from './family.js';
 import { listIn } from '../config-values.js';
 
@@ -19,14 +20,16 @@ const HISTORY_TOPIC = `${HISTORY}.kafka.topic`;
 const SIGNAL_TOPIC = 'signal.kafka.topic';
 const NOTIFICATION_TOPIC = 'notification.sink.topic.name';
 const SERVER_ID = 'database.server.id';
+const SKIPPED_OPERATIONS = 'skipped.operations';
+const CONVERSION_MODE = 'event.converting.failure.handling.mode';
 
 const SKIP_KEYS = ['event.processing.failure', 'event.deserialization.failure', 'event.converting.failure', 'inconsistent.schema'].map(
   (key) => `${key}.handling.mode`,
 );
 
 const DROPPED_EVENT = /The event will be ignored|and the event be skipped|^Error while processing event at offset|^Received DML /;
-/** The record is written with null in that column. */
-const DROPPED_VALUE = /^Failed to properly convert data value|^Unexpected value for JDBC type/;
+/** The record is written with null or a placeholder in that column. */
+const DROPPED_VALUE = /^Failed to properly convert data value|^Unexpected value for JDBC type|^Failed to re-select columns/;
 
 const classOf = (name: string): string => `io.debezium.connector.${name}Connector`;
 const prefixOf = (config: ConnectorConfig): string => config['topic.prefix'] ?? '';
@@ -146,6 +149,56 @@ const lostSlot = {
     `drop it with SELECT pg_drop_replication_slot('${slotOf(config)}').`,
 };
 
+function sourceTruncations(config: ConnectorConfig): TruncationSupport | null {
+  if (config[SKIPPED_OPERATIONS] !== undefined) return null;
+  const settings = { [SKIPPED_OPERATIONS]: 'none' };
+  return hasDefaultTopicNames(config) ? { settings } : { settings, obstacle: 'its topic.naming.strategy may merge tables' };
+}
+
+/** A sink that ignores deletions is meant to keep its rows. */
+function sinkTruncations(config: ConnectorConfig): TruncationSupport | null {
+  if (config['truncate.enabled'] !== undefined || !isTrue(config['delete.enabled'])) return null;
+  const isPerTopic = ['collection', 'table'].every(
+    (kind) => config[`${kind}.naming.strategy`] === undefined && (config[`${kind}.name.format`]?.includes('${topic}') ?? true),
+  );
+  return isPerTopic
+    ? { settings: { 'truncate.enabled': 'true' } }
+    : { obstacle: 'its table may also have rows from elsewhere. If it has none, set truncate.enabled' };
+}
+
+const NEW_DEFAULTS: readonly ChangeWarning[] = [
+  {
+    key: SKIPPED_OPERATIONS,
+    message: 'its consumers can now get an event with op "t" and no key for a TRUNCATE, and a JDBC sink then empties its table',
+    hint: 'To skip these events as before, set it to t.',
+    detaches: false,
+  },
+  {
+    key: CONVERSION_MODE,
+    message: 'a value that it cannot convert now fails its task',
+    hint: 'To write null as before, set it to warn.',
+    detaches: false,
+  },
+];
+
+/** A deployed config lacks such a key only if an earlier release has written it. */
+const newDefaultWarnings = (before: ConnectorConfig, after: ConnectorConfig): readonly ChangeWarning[] =>
+  NEW_DEFAULTS.filter(({ key }) => (before[key] ?? after[key]) === undefined);
+
+/**
+ * An UPDATE does not log a large (TOAST) value that it leaves unchanged, and Debezium writes a placeholder that a sink takes for the value.
+ * This post processor reads such a value from the table. Older releases know its keys only without `post.processors.`.
+ */
+const RESELECT_LARGE_VALUES: ConnectorConfig = {
+  'post.processors': 'reselect',
+  ...Object.fromEntries(
+    ['post.processors.reselect', 'reselect'].flatMap((prefix) => [
+      [`${prefix}.type`, 'io.debezium.processors.reselect.ReselectColumnsPostProcessor'] as const,
+      [`${prefix}.reselect.null.values`, 'false'] as const,
+    ]),
+  ),
+};
+
 const source = {
   type: 'source',
   defaults: (connector, { earlier }) => ({
@@ -165,11 +218,22 @@ const source = {
   ],
 } satisfies Omit<ConnectorProfile, 'classes'>;
 
+const relationalSource = {
+  ...source,
+  defaults: (connector, context) => ({ ...source.defaults(connector, context), [CONVERSION_MODE]: 'fail' }),
+  truncations: sourceTruncations,
+  badValue: {
+    error: /Failed to properly convert data value/,
+    advice: `Choose a mapping that fits the value, such as decimal.handling.mode: double for NaN, which keeps 15 digits of every decimal. To write null instead, set ${CONVERSION_MODE}: warn`,
+  },
+  changeWarnings: (before, after) => [...sourceChangeWarnings(before, after), ...newDefaultWarnings(before, after)],
+} satisfies Omit<ConnectorProfile, 'classes'>;
+
 /** The log of these databases has no column names, so the connector records every DDL statement. */
 const sourceWithHistory = {
-  ...source,
+  ...relationalSource,
   defaults: (connector, context) => ({
-    ...source.defaults(connector, context),
+    ...relationalSource.defaults(connector, context),
     ...(hasKafkaHistory(connector.config) && {
       [HISTORY_TOPIC]: historyTopicOf(connector),
       // Up to Debezium 3.0 the default is 1, with which a leader's crash can lose a DDL statement.
@@ -232,17 +296,21 @@ const binlogSource: ConnectorProfile = {
 export const debezium: PluginFamily = {
   connectors: [
     {
-      ...source,
+      ...relationalSource,
       classes: [classOf('postgresql.Postgres')],
+      defaults: (connector, context) => ({
+        ...relationalSource.defaults(connector, context),
+        ...(connector.config['post.processors'] === undefined && RESELECT_LARGE_VALUES),
+      }),
       output: outputBy('table.include.list'),
       claims: postgresClaims,
-      changeWarnings: postgresChangeWarnings,
+      changeWarnings: (before, after) => [...postgresChangeWarnings(before, after), ...newDefaultWarnings(before, after)],
       lostPosition: [lostSlot],
     },
     { ...source, classes: [classOf('mongodb.MongoDb')], output: outputBy('collection.include.list') },
     binlogSource,
     { ...sourceWithHistory, classes: ['sqlserver.SqlServer', 'oracle.Oracle', 'db2.Db2', 'informix.Informix'].map(classOf) },
-    { type: 'sink', classes: [classOf('jdbc.JdbcSink')] },
+    { type: 'sink', classes: [classOf('jdbc.JdbcSink')], truncations: sinkTruncations },
   ],
   // A snapshot starts over after a restart, unless it is incremental.
   unfinishedOffset: /"snapshot":(true|"(?!INCREMENTAL|false)\w+")(?!.*"snapshot_completed":true)/,

@@ -31,6 +31,10 @@ export interface ConnectorProfile {
   readonly claims?: (connector: NamedConfig) => readonly Claim[];
   /** The keys with which this config lets the plugin drop records that nothing counts, and how to have them counted. */
   readonly silentSkips?: (config: ConnectorConfig) => readonly { readonly key: string; readonly fix: string }[];
+  /** Set if the plugin can write or apply the event for a TRUNCATE. Null if this config decides that itself. */
+  readonly truncations?: (config: ConnectorConfig) => TruncationSupport | null;
+  /** The error of a source that cannot convert a value, and what to change in its config. */
+  readonly badValue?: { readonly error: RegExp; readonly advice: string };
   /** Null if this config turns them off. */
   readonly heartbeats?: (config: ConnectorConfig) => Heartbeats | null;
   /** The effects of a config change that users do not expect, each with the config key and what to do. */
@@ -39,6 +43,13 @@ export interface ConnectorProfile {
   readonly missingTopic?: RegExp;
   /** The errors of a source that cannot continue from its offsets, and what to do before a reset. */
   readonly lostPosition?: readonly { readonly error: RegExp; readonly advice: (config: ConnectorConfig) => string }[];
+}
+
+export interface TruncationSupport {
+  /** The keys that turn it on. */
+  readonly settings?: ConnectorConfig;
+  /** Why that is not safe with this config; a clause that follows "because". */
+  readonly obstacle?: string;
 }
 
 export interface ChangeWarning {

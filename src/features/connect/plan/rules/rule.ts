@@ -2,6 +2,7 @@
 import type { Cluster } from '../../../../model/cluster.js';
 import type { DeployedConnector } from '../../model/admin.js';
 import type { Connector } from '../../model/settings.js';
+import { declaredValueOf } from '../../model/truncations.js';
 
 export interface RuleInputs {
   readonly cluster: Cluster;
@@ -33,6 +34,7 @@ export type ConnectorRule = (connector: Connector, inputs: RuleInputs) => readon
 
 /** A value that is deployed already gets a warning, because a refusal would undo nothing and block every other change. */
 export function severityOf({ name, config }: Connector, key: string, { deployed, installed }: RuleInputs): ConnectorProblem['severity'] {
-  const isDeployed = deployed?.some((one) => one.name === name && one.config[key] === config[key]) ?? installed.includes(name);
+  const isDeployed =
+    deployed?.some((one) => one.name === name && declaredValueOf(one.config, key) === config[key]) ?? installed.includes(name);
   return isDeployed ? 'warning' : 'error';
 }
