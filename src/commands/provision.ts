@@ -24,7 +24,7 @@ const removeUser = Flags.string({
   helpValue: 'NAME,',
   helpGroup: ROTATION_AND_REMOVAL,
   summary:
-    'Delete these users, which are no longer in the inventory. Their applications lose all access. A user that is still in it loses only its previous credential.',
+    'Delete the credentials and all ACLs of these users, which are no longer in the inventory. A user that is still in it loses only its previous credential.',
 });
 
 export default class Provision extends BaseCommand<typeof Provision, DeployResult> {

@@ -50,7 +50,9 @@ export interface CredentialsAndAcls {
   readonly otherAcls: readonly Acl[];
   /** The principals whose ACLs fams-ops manages. The list is stored in the cluster itself. */
   readonly managedUsers: readonly string[];
-  /** The user's name for each of these principals that differs from it; absent if there are none. */
+  /** The ACLs that the inventory has granted to principals which also have ACLs from elsewhere; absent if there are none. */
+  readonly recordedAcls?: readonly ManagedAcl[];
+  /** The user's name for each managed principal that differs from it; absent if there are none. */
   readonly owners?: Readonly<Record<string, string>>;
   /** All client quotas; absent if there are none. */
   readonly quotas?: readonly ClientQuota[];
@@ -67,6 +69,8 @@ export interface AclChange {
   readonly toDelete: readonly ManagedAcl[];
   /** Whether fams-ops manages this user's ACLs after the change. */
   readonly isManaged: boolean;
+  /** The changes to `recordedAcls`. */
+  readonly records?: { readonly toAdd: readonly ManagedAcl[]; readonly toRemove: readonly ManagedAcl[] };
   /** Set if the user has left the inventory, or has returned to it after its ACLs were revoked. */
   readonly transition?: 'leaves' | 'returns';
 }

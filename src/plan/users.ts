@@ -1,5 +1,5 @@
 // Compares the inventory's users with the cluster's. Managed users get exactly the declared ACLs, and so none once they have left the
-// inventory. Other users' ACLs are never deleted.
+// inventory. Of other users' ACLs, only those that the inventory has granted are deleted.
 import { isApplication } from '../model/queries/applications.js';
 import { KAFKA_COMPONENT } from '../model/queries/instances.js';
 import {
@@ -14,6 +14,7 @@ import {
 } from '../model/queries/acls.js';
 import { currentQuotaOf, describeQuota, hasQuotaDrift } from '../model/queries/quotas.js';
 import { existingSubmitPrincipals } from '../model/queries/submit-principals.js';
+import { groupBy } from '../util/collections.js';
 import { formatList } from '../util/text.js';
 import type { HostName, KafkaUser } from '../model/cluster.js';
 import type { DeploymentTier } from '../model/component.js';
@@ -153,6 +154,7 @@ function diffUsers(users: readonly KafkaUser[], security: CredentialsAndAcls, ho
     actions: [
       ...plans.flatMap(({ actions }) => actions),
       ...kept.flatMap((one) => revokeActions(host, one, users, security)),
+      ...sharedPrincipalActions(host, users, security),
       ...[...users, ...removed.map(({ principal }) => ({ name: principal }))].flatMap((user) => quotaActions(host, user, security)),
       ...removed.map((one) => removeAction(host, one)),
     ],
@@ -168,7 +170,11 @@ function diffUsers(users: readonly KafkaUser[], security: CredentialsAndAcls, ho
 function diffUser(host: HostName, user: KafkaUser, security: CredentialsAndAcls): UserPlan {
   const [{ name }, principal] = [user, userPrincipalOf(user)];
   const { missing, extra, isManaged } = diffUserAcls(user, security);
-  const hasUnmanagedAcls = !isManaged && extra.length > 0;
+  const recorded = (security.recordedAcls ?? []).filter((acl) => acl.user === principal);
+  const unmanaged = isManaged ? [] : subtractAcls(extra, recorded);
+  const hasUnmanagedAcls = unmanaged.length > 0;
+  const toKeep = hasUnmanagedAcls && !principal.startsWith(SUBJECT_PREFIX) ? requiredAclsOf(user) : [];
+  const records = { toAdd: subtractAcls(toKeep, recorded), toRemove: subtractAcls(recorded, toKeep) };
   const { owners = {} } = security;
   const previousOwner = Object.hasOwn(owners, principal) && owners[principal] !== name ? owners[principal] : undefined;
   const returns =
@@ -179,17 +185,29 @@ function diffUser(host: HostName, user: KafkaUser, security: CredentialsAndAcls)
     ...(returns && { transition: 'returns' }),
     ...(previousOwner !== undefined && { previousOwner }),
     toCreate: missing,
-    toDelete: isManaged ? extra : [],
+    toDelete: subtractAcls(extra, unmanaged),
+    ...(records.toAdd.length + records.toRemove.length > 0 && { records }),
     isManaged: previousOwner !== undefined || (!isManaged && !hasUnmanagedAcls),
   };
   const notes = hasUnmanagedAcls
     ? [
-        `user ${name} has ACLs that fams-ops did not create and will not delete: ${formatList(describeAcls(extra), 3)}. ` +
-          "Add them to the inventory or delete them with kafka-acls.sh, and fams-ops will manage this user's ACLs, and revoke them when it leaves the inventory",
+        `user ${name} has ACLs that fams-ops did not create and will not delete: ${formatList(describeAcls(unmanaged), 3)}. ` +
+          "Add them to the inventory or delete them with kafka-acls.sh, and fams-ops will manage this user's ACLs",
       ]
     : [];
   const action = { ...aclAction(host, change), ...withConsequences(aclConsequences(change, security)) };
-  return { actions: missing.length + change.toDelete.length > 0 || change.isManaged ? [action] : [], notes };
+  return { actions: missing.length + change.toDelete.length > 0 || change.isManaged || change.records ? [action] : [], notes };
+}
+
+/** A principal that also has ACLs from elsewhere loses only those of the inventory when its user leaves. */
+function sharedPrincipalActions(host: HostName, users: readonly KafkaUser[], security: CredentialsAndAcls): readonly Action[] {
+  const kept = new Set([...users.flatMap((user) => [user.name, userPrincipalOf(user)]), ...security.managedUsers]);
+  const departed = (security.recordedAcls ?? []).filter(({ user }) => !kept.has(user));
+  return [...groupBy(departed, ({ user }) => user)].map(([user, toRemove]) => {
+    const records = { toAdd: [], toRemove };
+    const change: AclChange = { user, transition: 'leaves', toCreate: [], toDelete: toRemove, isManaged: false, records };
+    return { ...aclAction(host, change), ...withConsequences(aclConsequences(change, security)) };
+  });
 }
 
 /** Limits a principal that the inventory does not declare to the access of its user, which is none if the user has left. */

@@ -90,6 +90,18 @@ describe('planUsers', () => {
     expect(notes[0]).toMatch(/^user shop has ACLs that fams-ops did not create and will not delete: alter topic secrets/);
   });
 
+  it('takes from such a user only what the inventory has granted, when it loses a topic or leaves', () => {
+    const granted = requiredAclsOf(SHOP);
+    const state = { ...EMPTY_SECURITY_STATE, acls: [acl('shop'), ...granted] };
+    expect(plan([SHOP], state).actions).toMatchObject([{ change: { toDelete: [], isManaged: false, records: { toAdd: granted } } }]);
+    const recorded = { ...state, recordedAcls: granted };
+    expect(plan([SHOP], recorded).actions).toEqual([]);
+    for (const users of [[user('shop')], []])
+      expect(plan(users, recorded).actions).toMatchObject([
+        { change: { toDelete: granted, isManaged: false, records: { toRemove: granted } }, consequences: [{ kind: 'removes-access' }] },
+      ]);
+  });
+
   it('revokes the ACLs of users that left the inventory, and removes those named with --remove-user', () => {
     const state = {
       ...EMPTY_SECURITY_STATE,

@@ -51,7 +51,8 @@ const USER_PREFIX = 'User:';
 
 /**
  * A marker ACL with this host and group records that fams-ops manages a user's ACLs. It grants nothing, as no client matches it.
- * If the principal is not the user's name, the group ends with `:NAME`.
+ * If the principal is not the user's name, the group ends with `:NAME`. Any other ACL with this host records that the inventory has granted
+ * the same ACL for any host.
  */
 const MANAGED_MARKER = { host: 'fams-ops', group: 'rights-kept-by-fams-ops' } as const;
 
@@ -79,7 +80,7 @@ const describeCall = defineKafkaApiCall('DescribeAcls', filter, {
 /** Wildcard filters must be null; an empty string matches nothing. */
 const MATCH_ALL = { resourceTypeFilter: ANY, resourceNameFilter: null, patternTypeFilter: ANY, principalFilter: null, hostFilter: null };
 
-type ClassifiedAcls = Pick<CredentialsAndAcls, 'acls' | 'otherAcls' | 'managedUsers' | 'owners'>;
+type ClassifiedAcls = Pick<CredentialsAndAcls, 'acls' | 'otherAcls' | 'managedUsers' | 'owners' | 'recordedAcls'>;
 
 export interface ProtocolAcl extends Pick<Acl, 'principal' | 'host' | 'resourceName'> {
   readonly resourceType: number;
@@ -92,7 +93,9 @@ export const readAcls = async (broker: BrokerClient): Promise<ClassifiedAcls> =>
 
 /** Omits the marker ACLs. */
 export const listAcls = async (broker: BrokerClient): Promise<readonly Acl[]> =>
-  (await describeAllAcls(broker)).filter(({ resourceName }) => !isMarkerGroup(resourceName)).map(namedAcl);
+  (await describeAllAcls(broker))
+    .filter(({ host, resourceName }) => host !== MANAGED_MARKER.host && !isMarkerGroup(resourceName))
+    .map(namedAcl);
 
 /** DescribeAcls needs this permission on every Kafka version. The filter keeps the response small. */
 export async function mayDescribeCluster(broker: BrokerClient): Promise<boolean> {
@@ -110,6 +113,7 @@ async function describeAllAcls(broker: BrokerClient): Promise<readonly ProtocolA
 export function classifyAcls(acls: readonly ProtocolAcl[]): ClassifiedAcls {
   const [managedAcls, otherAcls, managedUsers]: [ManagedAcl[], Acl[], string[]] = [[], [], []];
   const owners = new Map<string, string>();
+  const recordedAcls: ManagedAcl[] = [];
   for (const entry of acls) {
     const { principal, host, resourceName: name } = entry;
     const user = principal.slice(USER_PREFIX.length);
@@ -121,12 +125,15 @@ export function classifyAcls(acls: readonly ProtocolAcl[]): ClassifiedAcls {
     if (allowsOneUser && isMarker && name.includes(':')) owners.set(user, name.slice(name.indexOf(':') + 1));
     if (allowsOneUser && isMarker) managedUsers.push(user);
     else if (allowsOneUser && host === ANY_HOST && on && pattern && operation) managedAcls.push({ user, operation, on, name, pattern });
+    else if (allowsOneUser && host === MANAGED_MARKER.host && on && pattern && operation)
+      recordedAcls.push({ user, operation, on, name, pattern });
     else otherAcls.push(namedAcl(entry));
   }
   return {
     acls: managedAcls,
     otherAcls,
     managedUsers: [...new Set(managedUsers)],
+    ...(recordedAcls.length > 0 && { recordedAcls }),
     ...(owners.size > 0 && { owners: Object.fromEntries(owners) }),
   };
 }
@@ -166,13 +173,14 @@ export async function createAcls(
   broker: BrokerClient,
   managedAcls: readonly ManagedAcl[],
   managedUsers: readonly Pick<AclChange, 'user' | 'owner'>[] = [],
+  host = ANY_HOST,
 ): Promise<void> {
   const toCreate = managedAcls.map(({ user, operation, on, name, pattern }) => ({
     resourceType: RESOURCES[on],
     resourceName: name,
     resourcePatternType: PATTERNS[pattern],
     principal: `${USER_PREFIX}${user}`,
-    host: ANY_HOST,
+    host,
     operation: OPERATIONS[operation],
     permissionType: ALLOW,
   }));
@@ -227,6 +235,10 @@ export async function applyAclChanges(broker: BrokerClient, changes: readonly Ac
   const toCreate = changes.flatMap(({ toCreate }) => toCreate);
   const managedUsers = changes.filter(({ isManaged }) => isManaged);
   const toDelete = changes.flatMap(({ toDelete }) => toDelete);
+  const toRecord = changes.flatMap(({ records }) => records?.toAdd ?? []);
+  const toForget = changes.flatMap(({ records }) => records?.toRemove ?? []);
+  // A record is created first and deleted last, so that no interruption leaves an ACL without it.
+  if (toRecord.length > 0) await createAcls(broker, toRecord, [], MANAGED_MARKER.host);
   if (toCreate.length + managedUsers.length > 0) await createAcls(broker, toCreate, managedUsers);
   const oldMarkers = changes.flatMap(({ user, previousOwner: owner }): readonly ManagedAcl[] =>
     owner === undefined
@@ -235,6 +247,7 @@ export async function applyAclChanges(broker: BrokerClient, changes: readonly Ac
   );
   if (oldMarkers.length > 0) await deleteAcls(broker, oldMarkers, MANAGED_MARKER.host);
   if (toDelete.length > 0) await deleteAcls(broker, toDelete);
+  if (toForget.length > 0) await deleteAcls(broker, toForget, MANAGED_MARKER.host);
 }
 
 /** Deletes every ACL of the user, including the marker ACL. */

@@ -27,8 +27,8 @@ it('keeps every ACL', () => {
   });
   fc.assert(
     fc.property(fc.array(acl), (acls) => {
-      const { acls: managed, otherAcls, managedUsers } = classifyAcls(acls);
-      expect(managed.length + otherAcls.length + managedUsers.length).toBe(acls.length);
+      const { acls: managed, otherAcls, managedUsers, recordedAcls = [] } = classifyAcls(acls);
+      expect(managed.length + otherAcls.length + managedUsers.length + recordedAcls.length).toBe(acls.length);
     }),
     { seed: 1 },
   );
