@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectDocumented } from '../cli/documented.js';
 import { manualBlocks } from '../support/manual/manual-page.js';
 import { CLI_PATH, CliSandbox, parseDocument, type JsonDocument, type CliResult } from '../cli/cli-process.js';
+import { waitUntil } from '../support/runner/wait-until.js';
 import type { CheckReport } from '../../src/model/check.js';
 
 const MODULES = fileURLToPath(new URL('../../node_modules', import.meta.url));
@@ -15,14 +16,18 @@ const PYTHON_CLIENT = 'confluent-kafka==2.16.2';
 /** A loopback address that no other test uses. */
 const ADDRESS = `127.${100 + Math.floor(Math.random() * 100)}.${process.pid % 250}.1`;
 
+/** The default is an hour. kafkajs logs in again 10 s before the end. */
+const SESSION_MS = 12_000;
+
 const inventory = (dir: string, users: string): string => `cluster: users
 connection: local
-kafka: { version: 4.4.0, heap: 256m, jvmOptions: [-XX:TieredStopAtLevel=1] }
+kafka: { version: 4.4.0, heap: 256m, jvmOptions: [-XX:TieredStopAtLevel=1], config: { connections.max.reauth.ms: ${SESSION_MS} } }
 controller: { heap: 128m }
 hosts: [{ name: n1, address: ${ADDRESS}, paths: { home: ${dir}/n1 } }]
 topics:
   - { name: orders, partitions: 1, replicationFactor: 1 }
   - { name: secrets, partitions: 1, replicationFactor: 1 }
+  - { name: ticks, partitions: 1, replicationFactor: 1 }
 users:
 ${users}`;
 const REPORT = '  - { name: report, read: [secrets] }\n';
@@ -73,6 +78,22 @@ const CLIENTS: Readonly<Record<string, string>> = {
   kafkajs: `node kafkajs.cjs "$FILE" "$TOPIC" "$TEXT"`,
   python: `python3 python.py "$FILE" "$TOPIC" "$TEXT"`,
   kcat: `echo "$TEXT" | kcat -F "$FILE" -X message.timeout.ms=20000 -P -t "$TOPIC" && kcat -F "$FILE" -C -t "$TOPIC" -o beginning -e -q`,
+};
+
+const KAFKAJS_TICKS = `const producer = new (require('kafkajs').Kafka)({ ...require(process.env.FILE), logLevel: 1 }).producer();
+producer.connect().then(async () => {
+  for await (const value of require('readline').createInterface(process.stdin)) await producer.send({ topic: 'ticks', messages: [{ value }] });
+});`;
+
+/** Scripts that produce each line of their input to `ticks`. They print no error, unless a connection fails. */
+const TICKERS: Readonly<Record<string, string>> = {
+  java: '"$KAFKA/bin/kafka-console-producer.sh" --bootstrap-server "$BROKERS" --topic ticks --command-config "$FILE"',
+  kafkajs: 'node ticks.cjs',
+  python: `python3 -c 'import os, runpy, sys, confluent_kafka
+producer = confluent_kafka.Producer(runpy.run_path(os.environ["FILE"])["settings"])
+for line in sys.stdin: producer.produce("ticks", line.strip()); producer.flush(5)'`,
+  // kcat reads its input in blocks of 1 KiB.
+  kcat: `while read -r line; do printf '%s%1024s\\n' "$line"; done | kcat -q -F "$FILE" -P -t ticks`,
 };
 
 /** Node.js and Python load a file based on its extension. */
@@ -213,6 +234,58 @@ describe.skipIf(process.platform !== 'linux')('users with access: closed', () =>
     expect((await fams('provision', '--remove-user', 'lag')).result).toMatchObject({ changes: 1 });
   });
 
+  it('keep working across logins on an open connection, which ends once their password is replaced', async ({ skip }) => {
+    if (missing['kcat'] !== undefined) skip(missing['kcat']);
+    const formats = Object.keys(TICKERS);
+    const fileOf = (format: string): string => `ticker-${format}.${EXTENSIONS[format] ?? format}`;
+    const users = [...formats.map((format) => `{ name: ${format}, write: [ticks] }`), '{ name: judge, read: [ticks] }'];
+    sandbox.write('users.yaml', inventory(sandbox.dir, BOTH + users.map((user) => `  - ${user}\n`).join('')));
+    sandbox.write('ticks.cjs', KAFKAJS_TICKS);
+    await fams('provision');
+    await fams('client-config', '--user', 'judge', '--format', 'kcat');
+    for (const format of formats) await fams('client-config', '--user', format, '--format', format, '--output', fileOf(format));
+    const tickers = formats.map((format) => {
+      const ticks = `n=0; until [ -e stop ]; do echo "${format} $((n += 1))"; sleep 0.25; done`;
+      const variables = {
+        FILE: join(sandbox.dir, fileOf(format)),
+        TICKER: TICKERS[format],
+        BROKERS: brokers,
+        KAFKA: join(sandbox.dir, 'n1/kafka_2.13-4.4.0'),
+      };
+      return sandbox.command(['/bin/bash', '-c', `exec timeout 300 bash -c "$TICKER" 2>${format}.errors < <(${ticks})`], {
+        ...env,
+        ...variables,
+      });
+    });
+    const errorsOf = (format: string): string => readFileSync(join(sandbox.dir, `${format}.errors`), 'utf8');
+    const ticksOf = async (format: string): Promise<readonly number[]> => {
+      const { stdout } = await sandbox.command(['/bin/sh', '-c', 'kcat -F judge.kcat -X fetch.wait.max.ms=1 -C -t ticks -e -q'], env).ended;
+      return stdout.split('\n').flatMap((line) => (line.startsWith(format) ? Number(line.slice(format.length)) : []));
+    };
+    try {
+      for (const format of formats) {
+        await waitUntil(`${format} to outlast three sessions`, 180_000, async () => {
+          const { length } = await ticksOf(format);
+          return length * 250 > 3 * SESSION_MS || `${length} records; ${errorsOf(format)}`;
+        });
+        const ticks = await ticksOf(format);
+        expect.soft([format, ticks, errorsOf(format)]).toEqual([format, ticks.map((_, i) => i + 1), '']);
+      }
+      for (const format of formats) await fams('client-config', '--user', format, '--output', `new-${format}`, '--new-password');
+      for (const format of formats)
+        await waitUntil(`${format} to be refused`, 90_000, () =>
+          Promise.resolve(/authenticat|connections are down/i.test(errorsOf(format)) || errorsOf(format)),
+        );
+    } finally {
+      sandbox.write('stop', '');
+      // `timeout` passes the signal on to the whole client, which would go on retrying.
+      for (const { child } of tickers) child.kill();
+      await Promise.all(tickers.map(({ ended }) => ended));
+    }
+    sandbox.write('users.yaml', inventory(sandbox.dir, BOTH));
+    await fams('provision', '--remove-user', [...formats, 'judge'].join(','), '--yes');
+  });
+
   it('have their client config files ignored by git', { tags: ['git'] }, async () => {
     const { stdout } = await sandbox.shell('git init --quiet && git check-ignore report.properties shop.cjs users.yaml');
     expect(stdout).toBe('report.properties\nshop.cjs\n');
@@ -229,6 +302,32 @@ describe.skipIf(process.platform !== 'linux')('users with access: closed', () =>
     expect(await userStatuses()).toEqual(['ok: user report']);
     const refused = await use('kafkajs', 'shop.cjs', 'orders', 'x');
     expect([refused.code === 0, refused.stdout + refused.stderr]).toEqual([false, expect.stringMatching(/authenticat/i)]);
+  });
+
+  it('lose their ACLs when they leave the inventory, except those that they had before they were in it', async () => {
+    const conf = join(sandbox.dir, 'n1/.fams-ops/users/conf');
+    const stores = `ssl.keystore.type=PEM\nssl.keystore.location=${conf}/node.pem\nssl.truststore.type=PEM\nssl.truststore.location=${conf}/ca.crt`;
+    const config = [
+      '--bootstrap-server',
+      `${ADDRESS}:9094`,
+      '--command-config',
+      sandbox.write('admin', `security.protocol=SSL\n${stores}`),
+    ];
+    const acls = async (args: string): Promise<string> => {
+      const command = [join(sandbox.dir, 'n1/kafka_2.13-4.4.0/bin/kafka-acls.sh'), ...config, ...args.split(' ')];
+      const { code, stdout, stderr } = await sandbox.command(command, { KAFKA_OPTS: '-XX:TieredStopAtLevel=1' }).ended;
+      expect(code, stdout + stderr).toBe(0);
+      return stdout;
+    };
+    await acls('--add --allow-principal User:legacy --operation Read --topic secrets');
+    const before = await acls('--list --principal User:legacy');
+    sandbox.write('users.yaml', inventory(sandbox.dir, `${REPORT}  - { name: legacy, write: [orders] }\n`));
+    expect((await fams('provision')).result).toMatchObject({ changes: 1 });
+    expect((await fams('plan')).result).toMatchObject({ changes: 0 });
+    expect(await acls('--list --principal User:legacy')).toContain('host=*, operation=WRITE');
+    sandbox.write('users.yaml', inventory(sandbox.dir, REPORT));
+    expect((await fams('provision')).result).toMatchObject({ changes: 1 });
+    expect(await acls('--list --principal User:legacy')).toBe(before);
   });
 
   it('have their passwords only in their client config files', () => {

@@ -1,4 +1,6 @@
 // Every action kind declares what it can do to existing data and to clients. The compiler rejects a kind that is missing here.
+import { deployedProperties } from '../../kafka/index.js';
+import { readProperties } from '../../service-files/formats/properties-parser.js';
 import type { HostName, Topic } from '../../model/cluster.js';
 import type { Action, ActionKind, ActionOfKind } from '../../model/plan/action.js';
 import type { Consequence } from '../../model/plan/consequence.js';
@@ -11,6 +13,8 @@ import { FEATURE_ACTION_EFFECTS } from '../../registry/plan.js';
 import { pluralize } from '../../util/text.js';
 import type { PlannedAlterations } from './topic-settings.js';
 import { closingPortWarnings, unauthenticatedPortWarnings } from '../../model/queries/client-ports.js';
+
+const REAUTH_KEY = 'connections.max.reauth.ms';
 
 const EFFECTS: EffectsByKind = {
   dir: HARMLESS,
@@ -51,7 +55,7 @@ const EFFECTS: EffectsByKind = {
   ...FEATURE_ACTION_EFFECTS,
   file: ({ host, path, text }, observed) => {
     if (brokerOn(host, observed)?.layout.config?.path !== path) return {};
-    return { brokerConfig: text, consequences: listenerConsequences(observed) };
+    return { brokerConfig: text, consequences: [...listenerConsequences(observed), ...reauthenticationWarnings(host, text, observed)] };
   },
   'service-start': ({ host, component }, observed) => (component === KAFKA_COMPONENT ? brokerStart(host, observed) : {}),
   'service-restart': ({ host, component }, observed) => (component === KAFKA_COMPONENT ? brokerStart(host, observed) : {}),
@@ -88,6 +92,18 @@ function listenerConsequences({ resolved }: ObservedCluster): readonly Consequen
     ...closingPortWarnings(brokers).map((text): Consequence => ({ kind: 'removes-access', text })),
     ...unauthenticatedPortWarnings(brokers).map((text): Consequence => ({ kind: 'opens-access', text })),
   ];
+}
+
+function reauthenticationWarnings(host: HostName, planned: string, observed: ObservedCluster): readonly Consequence[] {
+  const broker = brokerOn(host, observed);
+  const deployed = broker === undefined ? null : deployedProperties(broker, observed.facts.get(host));
+  const sessionMsIn = (properties: string): number => Number(readProperties(properties).get(REAUTH_KEY) ?? 0);
+  const { access, users } = observed.resolved.cluster;
+  if (deployed === null || access === 'open' || users.length === 0 || sessionMsIn(deployed) > 0 || sessionMsIn(planned) === 0) return [];
+  const text =
+    `SASL clients will log in again every ${sessionMsIn(planned) / 60_000} min, so that a replaced password also ends open connections. A client ` +
+    `that cannot do so is disconnected and has to reconnect. "${REAUTH_KEY}: 0" under kafka.config turns it off`;
+  return [{ kind: 'affects-clients', key: REAUTH_KEY, text }];
 }
 
 const isOf = <K extends ActionKind>(kind: K, action: Action): action is ActionOfKind<K> => action.kind === kind;

@@ -62,7 +62,7 @@ const alterCall = defineKafkaApiCall(
   },
 );
 
-/** Creates the user or changes its password. Existing connections stay authenticated. */
+/** Creates the user or changes its password. An open connection stays authenticated until connections.max.reauth.ms. */
 export async function upsertScramCredential(broker: BrokerClient, { user, password }: PasswordLogin): Promise<void> {
   const salt = randomBytes(SALT_BYTES);
   const { iterations } = SCRAM_SETTINGS;
