@@ -14,6 +14,7 @@ import { withConnections, type HostConnections } from '../run/connections.js';
 import { withProgressMessage } from '../run/phase.js';
 import { DiagArchiveBuilder, type MissingDiagItem } from './diag/collection.js';
 import { collectHostDiagnostics } from './diag/collect-host.js';
+import { readDeployedSecrets } from './diag/deployed-secrets.js';
 import { renderDiagReadme } from './diag/readme.js';
 import { createRedactor } from '../run/redaction.js';
 import { readHistory } from './history.js';
@@ -52,7 +53,8 @@ export async function diag(options: DiagOptions): Promise<Outcome<DiagResult>> {
   await requireWritablePath(path);
   const typedSecrets: string[] = [];
   return withConnections(cluster, recordingSecrets(options, typedSecrets), async (connections) => {
-    const collection = new DiagArchiveBuilder(createRedactor([...typedSecrets, ...secretValuesOf(cluster, options.env)]));
+    const deployed = await readDeployedSecrets(cluster, connections, options.signal);
+    const collection = new DiagArchiveBuilder(createRedactor([...typedSecrets, ...deployed, ...secretValuesOf(cluster, options.env)]));
     const sentence = await withProgressMessage(options.sink, 'Collecting state and logs', () =>
       collect(collection, cluster, connections, options),
     );

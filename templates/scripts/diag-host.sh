@@ -28,6 +28,11 @@ each() {
     if [ ! -f "$file" ] || [ -L "$file" ]; then continue; fi
     title=${file##*/}
     case $title in *[!A-Za-z0-9._-]* | *.hprof | *.gz | core* | *.pem | *.p12) continue ;; esac
+    case $2/$title in log/app-*.out | log/app-*.out.1)
+      [ ! -s "$file" ] || missing "$2/$title" 'it may contain earlier secrets of the application'
+      continue
+      ;;
+    esac
     if [ ! -r "$file" ]; then
       missing "$2/$title" 'the file is not readable'
       continue

@@ -2,11 +2,14 @@
 // @module-tag linux
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { diag, type DiagOptions } from '../../../src/flows/diag.js';
 import { DiagArchiveBuilder } from '../../../src/flows/diag/collection.js';
 import { parseHostDiagOutput } from '../../../src/flows/diag/collect-host.js';
+import { secretsTextOf } from '../../../src/features/applications/plan/secrets.js';
+import { loadInventory } from '../../../src/inventory/load.js';
+import { baseDirOf } from '../../../src/service-files/paths.js';
 import { createRedactor } from '../../../src/run/redaction.js';
 import { formatDiagnosticsResult } from '../../../src/views/diag.js';
 import { localCluster } from './local-cluster.js';
@@ -69,6 +72,30 @@ describe('diag', () => {
       expect(formatDiagnosticsResult(result)).toMatch(/^Created .*out\.tar\.gz .*\n {2}not collected: /);
     },
   );
+
+  it("contains none of an application's secrets, also on a machine that does not have them", { timeout: TIMEOUT_MS }, async () => {
+    const { dir, options } = await localCluster();
+    const { cluster } = await loadInventory(options.inventory);
+    const base = baseDirOf(cluster, cluster.hosts[0] ?? expect.unreachable());
+    const secretsOf = (value: string): string => secretsTextOf({ PATH: 'VALUE' }, { VALUE: value });
+    const files = {
+      'conf/app-job.secrets': secretsOf("it's $(new)\nsecond-line"),
+      'run/app-job.versions/1/secrets': secretsOf('previous-value'),
+      'run/app-job.failed': "crashed with it's $(new), second-line and previous-value",
+      'log/app-job.out': 'forgotten-value',
+      'log/app-job.out.1': 'forgotten-value',
+    };
+    for (const [path, text] of Object.entries(files)) {
+      mkdirSync(dirname(join(base, path)), { recursive: true });
+      writeFileSync(join(base, path), text);
+    }
+    const output = join(dir, 'out.tar.gz');
+    const { result } = await diag({ ...options, output, threads: false, program: 'x' });
+    const content = execFileSync('tar', ['-xzOf', output], { encoding: 'utf8' });
+    expect(content).toContain('crashed with ***, *** and ***');
+    expect(content).not.toMatch(/\$\(new\)|second-line|previous-value|forgotten-value/);
+    expect(result.missing.map(({ what }) => what)).toContain('log/app-job.out');
+  });
 
   it('reports that the archive cannot be written', { timeout: TIMEOUT_MS }, async () => {
     const { dir, options } = await localCluster();
