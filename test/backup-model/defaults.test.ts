@@ -8,7 +8,7 @@ import type { TopicCopy } from '../../src/features/backup/model/manifest.js';
 import { encodeContent } from '../../src/wire/kafka-4/batch-builder.js';
 import { decodeContent } from '../../src/wire/kafka-4/raw-batch.js';
 import { memoryCheckpointOf } from '../support/applications/memory-checkpoint.js';
-import { checkpointLocationOf, emptyHost } from '../support/applications/memory-host.js';
+import { checkpointLocationOf, emptyHost, type MemoryHost } from '../support/applications/memory-host.js';
 import { ModelLauncher } from '../support/applications/model-launcher.js';
 import { Commands, type RestoreFlags } from './commands.js';
 import { DAY, HOUR, MemoryCluster, type MemoryTopic } from './memory-cluster.js';
@@ -32,6 +32,23 @@ function write(cluster: MemoryCluster, name: string, values: readonly string[], 
       'plain',
     );
   }
+}
+
+const newHost = (): MemoryHost => emptyHost(checkpointLocationOf('fams', false));
+
+const declareApplication = (on: Commands, host: MemoryHost): void => {
+  on.applications = (send) => [memoryCheckpointOf(host, { send, mistranslate: undefined, onDownload: () => undefined })];
+};
+
+/** Lets the application count the records of `orders`. */
+function launch(host: MemoryHost, cluster: MemoryCluster): void {
+  const topic = topicOf(cluster, 'orders');
+  const partitions = topic.partitions.map((log) => ({
+    start: log.start,
+    end: log.end,
+    records: log.readable().map(({ offset }) => ({ offset, id: String(offset) })),
+  }));
+  expect(new ModelLauncher().launch(host, { topics: [{ ...topic, partitions }], hasGroupOffsets: false }, [100, 100])).toBeNull();
 }
 
 function useCluster(cluster: MemoryCluster): void {
@@ -126,18 +143,6 @@ it('does not let a migration end with exit code 0 while an open transaction hold
 });
 
 describe('--keep', () => {
-  const host = emptyHost(checkpointLocationOf('fams', false));
-
-  function launch(): void {
-    write(east, 'orders', ['a']);
-    const topic = topicOf(east, 'orders');
-    const partitions = topic.partitions.map((log) => ({
-      start: log.start,
-      end: log.end,
-      records: log.readable().map(({ offset }) => ({ offset, id: String(offset) })),
-    }));
-    expect(new ModelLauncher().launch(host, { topics: [{ ...topic, partitions }], hasGroupOffsets: false }, [100, 100])).toBeNull();
-  }
   async function checkpointsAfter(days: number): Promise<number> {
     east.now += days * DAY;
     const { result } = await commands.backup({ ...FLAGS, keepMs: 30 * DAY }, {}, undefined);
@@ -145,10 +150,13 @@ describe('--keep', () => {
   }
 
   it('counts from when a checkpoint was replaced, or its application removed', async () => {
-    commands.applications = (send) => [memoryCheckpointOf(host, { send, mistranslate: undefined, onDownload: () => undefined })];
-    launch();
+    const host = newHost();
+    declareApplication(commands, host);
+    write(east, 'orders', ['a']);
+    launch(host, east);
     const counts = [await checkpointsAfter(0)];
-    launch();
+    write(east, 'orders', ['a']);
+    launch(host, east);
     counts.push(await checkpointsAfter(40), await checkpointsAfter(29), await checkpointsAfter(2));
     commands.applications = () => [];
     counts.push(await checkpointsAfter(1), await checkpointsAfter(29), await checkpointsAfter(2));
@@ -228,6 +236,28 @@ describe('after a failover', () => {
     await commitManifest(path, { ...manifest, identity: { ...identity, source: 'west' } });
     await restore(target);
     expect(valuesOf(target, 'orders')).toEqual(['a', 'b']);
+  });
+
+  it('gives an application the checkpoint that belongs to the restored copy', async () => {
+    const ofWest = new Commands(join(dir, 'cluster-west'), west, false);
+    const sites = [
+      [commands, east],
+      [ofWest, west],
+    ] as const;
+    for (const [on, cluster] of sites) {
+      const host = newHost();
+      declareApplication(on, host);
+      launch(host, cluster);
+      await backUp(on);
+      pass(1);
+    }
+    const savedAt = async (flags: RestoreFlags): Promise<number> => {
+      declareApplication(commands, newHost());
+      const { result } = await commands.restore(new MemoryCluster(false), flags);
+      return (Date.parse(result?.applications[0]?.savedAt ?? '') - start) / HOUR;
+    };
+    const copy = (await openBackup(dir)).manifest.copies.find(({ topic }) => topic === 'orders')?.directory ?? null;
+    expect([await savedAt({}), await savedAt({ copy })]).toEqual([3, 2]);
   });
 
   it('names the copy that selects the other cluster', async () => {

@@ -77,11 +77,13 @@ export class StateHost {
   /** By default with --applications, and without a topic. */
   planRestore(changes: Partial<CheckpointRestoreContext> = {}): Promise<readonly ApplicationRestore[]> {
     return planCheckpointRestores(checkpointsOf(this.observe()), {
-      backup: {
-        dir: `${this.host.dir}/backup`,
-        identity: IDENTITY,
-        manifest: { at: this.runs, copies: [], acls: [], quotas: [], missing: [] },
-      },
+      backups: [
+        {
+          dir: `${this.host.dir}/backup`,
+          identity: IDENTITY,
+          manifest: { at: this.runs, copies: [], acls: [], quotas: [], missing: [] },
+        },
+      ],
       named: ['totals'],
       until: null,
       isWholeBackup: false,

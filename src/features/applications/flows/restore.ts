@@ -2,7 +2,7 @@
 // Invariant: a query continues at the first restored record that its state has not counted, or the plan says why not.
 import { randomUUID } from 'node:crypto';
 import type { ApplicationRestore, CheckpointRestoreContext } from '../../backup/flows/participants.js';
-import { filesOf, savedEntriesOf } from '../../backup/live/checkpoint-files.js';
+import { filesOf, locatedEntriesOf } from '../../backup/live/checkpoint-files.js';
 import { AppError } from '../../../errors/app-error.js';
 import { refuseUnknown } from '../../../run/scope.js';
 import { formatLocalTime } from '../../../util/local-time.js';
@@ -62,7 +62,7 @@ export async function planCheckpointRestores(
   }
   const changed = applications.filter(({ name }) => plans.some((plan) => plan.name === name && plan.apply !== null));
   await refuseCheckpointsInUse(changed, context);
-  const saved = new Set(context.isWholeBackup ? (await savedEntriesOf(context.backup)).map(({ application }) => application) : []);
+  const saved = new Set(context.isWholeBackup ? (await locatedEntriesOf(context.backups)).map(({ application }) => application) : []);
   const undeclared = [...saved].filter((name) => !declared.includes(name));
   return [
     ...plans.filter(({ apply, warnings }) => apply !== null || warnings.length > 0),

@@ -127,7 +127,8 @@ export interface RestoredLog extends Omit<RestoredCopy, 'name'> {
 }
 
 export interface CheckpointRestoreContext extends Pick<RestoreScope, 'until'> {
-  readonly backup: Backup;
+  /** More than one after a failover. */
+  readonly backups: readonly Backup[];
   /** By --applications. */
   readonly named: readonly string[];
   readonly isWholeBackup: boolean;

@@ -59,6 +59,14 @@ export async function listCheckpoints(dir: string): Promise<readonly CheckpointE
 export const savedEntriesOf = async ({ dir, manifest }: Backup): Promise<readonly CheckpointEntry[]> =>
   manifest.checkpoints ?? (await listCheckpoints(dir)).filter(({ at }) => at <= manifest.at);
 
+/** The entries of all these backups, oldest first, each with the directory of its backup. */
+export async function locatedEntriesOf(backups: readonly Backup[]): Promise<readonly (CheckpointEntry & { readonly dir: string })[]> {
+  const lists = await Promise.all(
+    backups.map(async (backup) => (await savedEntriesOf(backup)).map((entry) => ({ ...entry, dir: backup.dir }))),
+  );
+  return lists.flat().toSorted((a, b) => a.at - b.at);
+}
+
 function parse<T>(path: string, bytes: Buffer, schema: z.ZodType<T>): T {
   const { data, error } = schema.safeParse(tryParseJson(bytes.toString()));
   if (data === undefined) throw damagedBackupError(path, 'a saved checkpoint has an unknown format', error, REMEDY);

@@ -1,6 +1,6 @@
 // Chooses the saved checkpoint of an application that fits the records that the cluster will have.
 import type { CheckpointRestoreContext } from '../../../backup/flows/participants.js';
-import { lostDataFilesOf, openCheckpoint, savedEntriesOf, type SavedCheckpoint } from '../../../backup/live/checkpoint-files.js';
+import { locatedEntriesOf, lostDataFilesOf, openCheckpoint, type SavedCheckpoint } from '../../../backup/live/checkpoint-files.js';
 import { orIfDamaged } from '../../../backup/live/files.js';
 import { formatLocalTime } from '../../../../util/local-time.js';
 import { checkpointDescriptionSchema, type CheckpointDescription } from '../../model/checkpoint.js';
@@ -34,14 +34,14 @@ export async function chooseSaved<T extends Fit>(
   context: CheckpointRestoreContext,
   evaluate: (saved: SavedCheckpoint) => Promise<T | null>,
 ): Promise<Choice<T>> {
-  const { backup, until, topics } = context;
-  const entries = (await savedEntriesOf(backup)).filter(({ application }) => application === name);
+  const { backups, until, topics } = context;
+  const entries = (await locatedEntriesOf(backups)).filter(({ application }) => application === name);
   const earlier = entries.filter(({ at }) => at <= (until ?? Infinity));
   const warnings: string[] = [];
   let chosen: T | null = null;
   // With restored topics, a later checkpoint is better than none, and the plan says what it has counted.
   for (const entry of earlier.length > 0 || topics.length === 0 ? earlier.toReversed() : entries.slice(0, 1)) {
-    const saved = await openCheckpoint(backup.dir, entry).catch(orIfDamaged(null));
+    const saved = await openCheckpoint(entry.dir, entry).catch(orIfDamaged(null));
     const candidate = saved === null || (await lostDataFilesOf(saved)).size > 0 ? null : await evaluate(saved);
     if (candidate === null) {
       if (warnings.length === 0)

@@ -8,6 +8,7 @@ import type { RestoreSelection } from './choose.js';
 
 /** Has the chosen copies of each topic. Its other fields are those of the cluster that was the primary last. */
 export interface CombinedBackup extends Backup {
+  readonly all: readonly Backup[];
   /** The backup that has the files of the topic. */
   readonly backupOf: (topic: string) => Backup;
   readonly notesOn: (topics: readonly string[]) => readonly string[];
@@ -83,6 +84,7 @@ export function combineBackups(own: BackupWithPeers, choice: PairChoice): Combin
   return {
     ...primary,
     manifest: { ...primary.manifest, copies: [...chosen.values()].flatMap(({ copies }) => copies), connectors: [...connectors.values()] },
+    all,
     backupOf,
     notesOn: (topics) =>
       own.peers.length === 0

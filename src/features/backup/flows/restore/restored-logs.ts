@@ -20,7 +20,7 @@ export function checkpointRestoreContextOf(
 ): CheckpointRestoreContext {
   const logs = new Map(topics.filter(({ name, copy }) => name === copy.topic).map((topic) => [topic.name, topic]));
   return {
-    backup,
+    backups: backup.all,
     named: request.applications,
     until: request.until,
     isWholeBackup: request.applications.length + request.topics.length === 0 && request.copy === null && request.as === null,
