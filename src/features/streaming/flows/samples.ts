@@ -45,6 +45,14 @@ async function mayCountSamples(observation: ClusterObservation, live: LiveCluste
   return list !== undefined && samples.some(({ partition, offset }) => offset >= (list.offsets[partition]?.from ?? 0));
 }
 
+/** Whether the samples are off, and no real event is among the newest records of the calculator's topic. */
+export async function endsWithOldSamples(observation: ClusterObservation, live: LiveCluster): Promise<boolean> {
+  const { producer, calculator } = observation.resolved.cluster.streaming;
+  if (producer.messages[1] > 0 || calculator.topic !== producer.topic) return false;
+  const events = await readNewestEvents(observation, live);
+  return events.ok && events.value.some(({ text }) => isSample(text)) && !events.value.some(({ text }) => isRealEvent(text));
+}
+
 /** @throws AppError QUESTION_UNANSWERED unless the user confirms or passes --yes */
 export async function confirmFeed({ problem, remedy }: SampleConflict, { questions }: FlowOptions): Promise<void> {
   if (await questions.confirm(`${problem} Mix your events with them?`)) return;

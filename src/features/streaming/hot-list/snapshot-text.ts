@@ -43,12 +43,15 @@ export interface PartitionBounds {
   readonly end: number;
 }
 
+/** `samples` is a reset to zero that a recount does not undo. */
+export type ResetMode = 'zero' | 'samples' | 'recount';
+
 export interface Reset {
   /** Null if there is none. It may be corrupt. */
   readonly snapshot: Buffer | null;
   readonly epoch: number;
   readonly bounds: readonly PartitionBounds[];
-  readonly recounts: boolean;
+  readonly mode: ResetMode;
   readonly now: number;
 }
 
@@ -57,7 +60,7 @@ export interface Reset {
  * titles, whether it has outside visitors, and the day's first offsets, so that a recount can undo a reset to zero.
  * If those offsets do not fit the topic, all its records count as the day's.
  */
-export function resetSnapshotOf({ snapshot, epoch, bounds, recounts, now }: Reset): Buffer {
+export function resetSnapshotOf({ snapshot, epoch, bounds, mode, now }: Reset): Buffer {
   const { day, lines, ranges } = readableContentOf(snapshot, now);
   const dayStarts = new Map(
     lines.flatMap((line) => (DAY_START_LINE.test(line) ? [line.split(' ').map(Number)] : [])).map(([, at, offset]) => [at, offset]),
@@ -65,8 +68,8 @@ export function resetSnapshotOf({ snapshot, epoch, bounds, recounts, now }: Rese
   const fits = ranges.every(({ partition, next }) => next <= (bounds.find((one) => one.partition === partition)?.end ?? -1));
   const offsetLines = bounds.flatMap(({ partition, first, end }) => {
     const known = dayStarts.get(partition) ?? ranges.find((one) => one.partition === partition)?.from;
-    const start = Math.max(first, fits ? (known ?? 0) : 0);
-    return recounts ? [`O ${partition} ${start} ${start}`] : [`O ${partition} ${end} ${end}`, `D ${partition} ${start}`];
+    const start = mode === 'samples' ? end : Math.max(first, fits ? (known ?? 0) : 0);
+    return mode === 'recount' ? [`O ${partition} ${start} ${start}`] : [`O ${partition} ${end} ${end}`, `D ${partition} ${start}`];
   });
   const kept = lines.filter((line) => /^[YTX] /.test(line));
   return gzipSync(Buffer.from([`${MAGIC} ${epoch} ${now} 0 ${day}`, ...offsetLines, ...kept, 'END', ''].join('\n'), 'latin1'));

@@ -11,7 +11,7 @@ const bounds = [
   { partition: 2, first: 0, end: 7 },
 ];
 const reset = (change: Partial<Reset>): Buffer =>
-  resetSnapshotOf({ snapshot: snapshotOf(), epoch: 5, bounds, recounts: true, now: NOW, ...change });
+  resetSnapshotOf({ snapshot: snapshotOf(), epoch: 5, bounds, mode: 'recount', now: NOW, ...change });
 const linesOf = (snapshot: Buffer | null): readonly string[] =>
   snapshot === null ? [] : gunzipSync(snapshot).toString().trim().split('\n');
 
@@ -31,10 +31,15 @@ it('remembers that the site has outside visitors, so that its private pages stay
   expect(linesOf(reset({ snapshot })).filter((line) => /^[AX] /.test(line))).toEqual(['X 1']);
 });
 
+it('does not recount the samples that a reset has removed', () => {
+  const recounted = linesOf(reset({ snapshot: reset({ mode: 'samples' }) }));
+  expect(recounted.filter((line) => line.startsWith('O '))).toEqual(['O 0 35 35', 'O 1 40 40', 'O 2 7 7']);
+});
+
 it('resets to zero at the end of the topic, which a recount undoes', () => {
-  const zero = reset({ recounts: false });
+  const zero = reset({ mode: 'zero' });
   expect(linesOf(zero).filter((line) => line.startsWith('O '))).toEqual(['O 0 35 35', 'O 1 40 40', 'O 2 7 7']);
-  expect(linesOf(reset({ snapshot: reset({ snapshot: zero, recounts: false }) }))).toEqual(linesOf(reset({})));
+  expect(linesOf(reset({ snapshot: reset({ snapshot: zero, mode: 'zero' }) }))).toEqual(linesOf(reset({})));
 });
 
 it.each<[string, Partial<Reset>]>([
@@ -49,6 +54,6 @@ it.each<[string, Partial<Reset>]>([
 });
 
 it("drops the day's first offsets in a restore, which changes all offsets", () => {
-  const restored = withCountedRanges(reset({ recounts: false }), [{ partition: 0, from: 3, next: 3 }]);
+  const restored = withCountedRanges(reset({ mode: 'zero' }), [{ partition: 0, from: 3, next: 3 }]);
   expect(linesOf(restored).slice(1)).toEqual(['O 0 3 3', 'Y {"top":"热"}', 'END']);
 });

@@ -17,7 +17,9 @@ import { isServiceActive } from '../../../../service-files/actions.js';
 import { changedStartupFiles } from '../../../../service-files/restart.js';
 import type { FactsByHost } from '../../../../model/facts.js';
 import { resetTotals } from '../../hot-list/live/snapshots.js';
+import type { ResetMode } from '../../hot-list/snapshot-text.js';
 import { SPARK_WORKER } from '../../spark/paths.js';
+import { endsWithOldSamples } from '../samples.js';
 import { requireCalculatorHost } from './reader.js';
 
 export interface HotResetResult {
@@ -27,8 +29,8 @@ export interface HotResetResult {
 }
 
 const executors: Pick<ExecutorsByKind, 'hot-list-reset'> = {
-  'hot-list-reset': sequentialExecutor(async ({ recounts }, { cluster }) => {
-    await resetTotals(cluster, recounts);
+  'hot-list-reset': sequentialExecutor(async ({ mode }, { cluster }) => {
+    await resetTotals(cluster, mode);
     return { result: 'changed' };
   }),
 };
@@ -36,21 +38,28 @@ const executors: Pick<ExecutorsByKind, 'hot-list-reset'> = {
 export function resetHotList(options: FlowOptions & { readonly recounts: boolean }): Promise<Outcome<HotResetResult>> {
   const finish = ({ actions, notes }: ApplyResult, { cluster }: Run): Outcome<HotResetResult> =>
     successOutcome(cluster.name, { changes: actions.filter(({ outcome }) => outcome === 'changed').length, actions, notes });
-  const decide = (observed: ClusterObservation): ReconcileDecision => decideHotReset(observed, options.recounts);
+  const decide = async (observed: ClusterObservation, { connections }: Run): Promise<ReconcileDecision> => {
+    if (options.recounts) return decideHotReset(observed, 'recount');
+    return decideHotReset(
+      observed,
+      (await endsWithOldSamples(observed, { ...connections.live, signal: options.signal })) ? 'samples' : 'zero',
+    );
+  };
   const spec = { command: 'hot reset', installs: null, validate: requireCalculatorHost, hostPolicy: SKIP_UNREACHABLE };
   return withCommandRun(spec, options, (run) =>
     withParticipants(run, [{ executors }], (current) => reconcile(current, { decide, finish }, { allow: [], planOnly: false })),
   );
 }
 
-export function decideHotReset(observed: ClusterObservation, recounts: boolean): ReconcileDecision {
+function decideHotReset(observed: ClusterObservation, mode: ResetMode): ReconcileDecision {
+  const recounts = mode === 'recount';
   const { resolved, facts } = observed;
   const calculators = placedInstancesOf(resolved, HOT_LIST_JOB);
   requireResettable(observed, calculators);
   const summary = recounts ? "discard today's totals, for a recount" : "set today's totals to zero";
   const actions = calculators
     .slice(0, 1)
-    .map(({ instance }) => ({ ...actionHead(instance.host.name, HOT_LIST_JOB, 'hot-list-reset'), summary, recounts }));
+    .map(({ instance }) => ({ ...actionHead(instance.host.name, HOT_LIST_JOB, 'hot-list-reset'), summary, mode }));
   const reset: Stage = { id: 'reset', title: 'Reset the hot list', actions, width: 'all', after: [] };
   const installed = calculators.filter((placed) => isInstalled(placed, facts));
   const starts = installed.length > 0 && [...facts.values()].some(({ services }) => isServiceActive(services[SPARK_WORKER]));
@@ -65,7 +74,7 @@ export function decideHotReset(observed: ClusterObservation, recounts: boolean):
     refusals: [],
     confirmation: recounts
       ? `This discards today's totals, and counts those of today's records again that ${topic} still has. Go ahead?`
-      : `This sets today's totals to zero, and skips the records that are in ${topic} now. Go ahead?`,
+      : `This sets today's totals to zero, and skips the records that are in ${topic} now${mode === 'samples' ? ', also in a later recount' : ''}. Go ahead?`,
   };
 }
 

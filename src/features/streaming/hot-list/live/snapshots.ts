@@ -7,7 +7,7 @@ import type { ResolvedCluster } from '../../../../model/resolved.js';
 import { buildBatch, encodeContent } from '../../../../wire/kafka-4/batch-builder.js';
 import { ANY_ZNODE_VERSION, type ZooKeeperClient } from '../../../../wire/zookeeper/client.js';
 import { withZooKeeper } from '../../../../wire/zookeeper/with-zookeeper.js';
-import { resetSnapshotOf, snapshotEpochOf, type PartitionBounds } from '../snapshot-text.js';
+import { resetSnapshotOf, snapshotEpochOf, type PartitionBounds, type ResetMode } from '../snapshot-text.js';
 import { calculatorZnodePath, commitsToZooKeeper } from '../../calculator/commit.js';
 import { readRange } from '../../../../model/read-range.js';
 import { AppError } from '../../../../errors/app-error.js';
@@ -88,12 +88,12 @@ export async function hasOwnSnapshot(context: SnapshotContext): Promise<boolean>
 }
 
 /** The calculators must be stopped. A snapshot that is missing or corrupt is no obstacle, because a reset is the remedy for that. */
-export async function resetTotals(context: SnapshotContext, recounts: boolean): Promise<void> {
+export async function resetTotals(context: SnapshotContext, mode: ResetMode): Promise<void> {
   const { epoch, offset } = await latestCommit(context);
   const exists = offset !== null && offset >= (await offsetAt(context, 'first')) && offset < (await offsetAt(context, 'end'));
   const snapshot = exists ? ((await recordAt(context, offset))?.value ?? null) : null;
   const bounds = await inputBoundsOf(context);
-  await installSnapshot(context, resetSnapshotOf({ snapshot, epoch, bounds, recounts, now: Date.now() }), 'reset');
+  await installSnapshot(context, resetSnapshotOf({ snapshot, epoch, bounds, mode, now: Date.now() }), 'reset');
 }
 
 async function inputBoundsOf({ admin, resolved }: SnapshotContext): Promise<readonly PartitionBounds[]> {
