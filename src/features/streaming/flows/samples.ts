@@ -5,11 +5,12 @@ import { placedInstancesOf } from '../../../model/queries/instances.js';
 import { HOT_LIST_JOB, PRODUCER_JOB } from '../../../model/queries/jobs.js';
 import type { ClusterObservation } from '../../../run/observe.js';
 import type { FlowOptions } from '../../../run/options.js';
+import type { ProvisionParticipant } from '../../../run/participants.js';
 import type { ReconcileDecision } from '../../../run/reconcile/reconcile.js';
 import { dropStaleHotLists, parseHotList } from '../hot-list/document.js';
 import { fetchHotListRecords } from '../hot-list/live/topic.js';
 import { readNewestEvents } from '../live/newest-events.js';
-import { isRealEvent, isSample, isSendingSamples } from '../producer/samples.js';
+import { isRealEvent, isSample, isSendingSamples, sampleHostsOf } from '../producer/samples.js';
 import { READ_WINDOW, REQUEST_TIMEOUT_MS } from './hot/reader.js';
 
 export interface SampleConflict {
@@ -61,21 +62,38 @@ export async function confirmFeed({ problem, remedy }: SampleConflict, { questio
   });
 }
 
+type Question = Pick<ReconcileDecision, 'confirmation' | 'warnings'>;
+
+const questionOf = (topic: string, found: string): Question => ({
+  warnings: [
+    `topic ${topic} ${found}, and the producer would add its samples. To keep them out, set streaming.producer.samples to false, and run "fams-ops launch"`,
+  ],
+  confirmation: `Send samples to ${topic}?`,
+});
+
 /** For a `launch` that would start the samples in a topic with real events. */
-export async function sampleStartQuestionOf(
-  observation: ClusterObservation,
-  live: LiveCluster,
-): Promise<Pick<ReconcileDecision, 'confirmation' | 'warnings'>> {
+export async function sampleStartQuestionOf(observation: ClusterObservation, live: LiveCluster): Promise<Question> {
   const { resolved, facts } = observation;
   const { messages, topic } = resolved.cluster.streaming.producer;
   if (messages[1] === 0 || placedInstancesOf(resolved, PRODUCER_JOB).length === 0 || isSendingSamples(resolved, facts)) return {};
   const events = await readNewestEvents(observation, live);
-  if (events.ok && !events.value.some(({ text }) => isRealEvent(text))) return {};
-  const found = events.ok ? 'has real events' : `may have real events (${events.reason})`;
-  return {
-    warnings: [
-      `topic ${topic} ${found}, and the producer would add its samples. To keep them out, set streaming.producer.samples to false`,
-    ],
-    confirmation: `Send samples to ${topic}?`,
-  };
+  if (!events.ok) return questionOf(topic, `may have real events (${events.reason})`);
+  return events.value.some(({ text }) => isRealEvent(text)) ? questionOf(topic, 'has real events') : {};
 }
+
+/** Asks the same for `start`, unless the topic cannot be read: that is the usual state of a cluster that needs `start`. */
+export const samplesParticipant: ProvisionParticipant = {
+  executors: {},
+  plan: (decision) => Promise.resolve(decision),
+  planStart: async (decision, observation, { connections, options }) => {
+    const { resolved, facts } = observation;
+    const hosts = sampleHostsOf(resolved, facts);
+    const starts = decision.stages.some(({ actions }) =>
+      actions.some(({ component, host }) => component === PRODUCER_JOB && hosts.includes(host)),
+    );
+    if (!starts || isSendingSamples(resolved, facts)) return decision;
+    const events = await readNewestEvents(observation, { ...connections.live, signal: options.signal });
+    if (!events.ok || !events.value.some(({ text }) => isRealEvent(text))) return decision;
+    return { ...decision, ...questionOf(resolved.cluster.streaming.producer.topic, 'has real events') };
+  },
+};
