@@ -150,6 +150,8 @@ export interface UserAdmin {
   createAcls(acls: readonly Acl[]): Promise<void>;
   /** Applies the changes in order, and returns when all brokers have them. */
   alterQuotas(changes: readonly ClientQuota[]): Promise<void>;
+  /** The group need not exist. */
+  setGroupConfig(group: string, key: string, value: string): Promise<void>;
   /** Throws unless the broker on this host responds to admin requests and reaches the active controller. */
   checkCanReload(host: HostName): Promise<void>;
   /**

@@ -155,7 +155,7 @@ describeCluster(
     it('a reset keeps the output beside the checkpoint, and its file sink swallows nothing', async () => {
       await fams.succeed('stop', 'totals');
       await faults.adminTool(1, 'kafka-delete-records.sh', '--offset-json-file', '/tmp/expire.json');
-      await declare({ env: { LAKE_CHECKPOINT: '/tmp/lake' } });
+      await declare({ env: { LAKE_CHECKPOINT: '/home/fams/lake' } });
       expect((await fams.succeed('applications', 'reset', 'totals', '--yes')).result.notes.join()).toContain(
         `${WORK}/lake/_spark_metadata`,
       );
@@ -163,29 +163,28 @@ describeCluster(
       expect(await faults.run(1, ['ls', `${WORK}/lake`])).not.toMatch(/commits|offsets/);
       await expectInLake(orders, lake.first, () => readLake(bed, 1, `${WORK}/lake`));
       await faults.run(1, ['mv', `${WORK}/lake`, `${WORK}/old-lake`]);
-      await fams.succeedDespite(['application.progress'], 'restart', 'totals');
+      await fams.succeed('restart', 'totals');
       orders.count = 0;
       lake = { host: 1, first: 0 };
       await expectExactOutput();
     });
 
-    it('a checkpoint in /tmp gets a warning, and its loss holds the application', async () => {
-      expect(await finding('application.progress')).toMatch(/^warn: .*\/tmp\/lake, a temporary directory/);
+    it('the loss of a checkpoint at an absolute path holds the application', async () => {
       await fams.succeed('stop', 'totals');
       expect((await fams.succeed('applications')).result.applications[0]?.queryCheckpoints).toContainEqual({
-        location: '/tmp/lake',
-        isTemporary: true,
+        location: '/home/fams/lake',
+        isTemporary: false,
       });
       await fams.succeed('backup', `${backup}-2`);
-      await faults.run(1, ['rm', '-r', '/tmp/lake']);
-      expect((await fams.fail(1, 'NOT_READY', 'start', 'totals')).what).toContain('/tmp/lake has lost the files');
+      await faults.run(1, ['rm', '-r', '/home/fams/lake']);
+      expect((await fams.fail(1, 'NOT_READY', 'start', 'totals')).what).toContain('/home/fams/lake has lost the files');
     });
 
     it('a query does not start over because its checkpoint was restored at its earlier path', async () => {
       await declare({ env: { LAKE_CHECKPOINT: 'moved', LAKE: 'other-lake' } });
       await fams.succeed('restore', `${backup}-2`, '--applications', 'totals', '--yes');
-      expect((await fams.fail(1, 'NOT_READY', 'launch')).what).toContain('no query uses /tmp/lake');
-      await faults.run(1, ['sh', '-c', 'rm -r "$0" && mv /tmp/lake "$0"', `${WORK}/moved`]);
+      expect((await fams.fail(1, 'NOT_READY', 'launch')).what).toContain('no query uses /home/fams/lake');
+      await faults.run(1, ['sh', '-c', 'rm -r "$0" && mv /home/fams/lake "$0"', `${WORK}/moved`]);
       await declare({ env: { LAKE_CHECKPOINT: 'moved' } });
       await launch();
       await expectExactOutput();

@@ -84,6 +84,7 @@ export class Access {
             if (isManaged) this.#managed.add(user);
           }
         }),
+      setGroupConfig: () => Promise.reject(new Error('group configs are not simulated')),
       alterQuotas: (changes) => served(() => void (this.#quotas = [...this.#quotas, ...changes])),
       listAcls: notSimulated,
       createAcls: notSimulated,

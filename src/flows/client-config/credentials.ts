@@ -24,6 +24,7 @@ import {
 } from './formats.js';
 import { stagePrivateFiles } from './private-files.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
+import { SHARE_READ_COMMITTED_CONFIG } from '../../model/queries/isolation-level.js';
 import { userPrincipalOf, credentialOf, describePasswordSource, hasCertificate } from '../../model/queries/users.js';
 import { notReady, type LoginRequest, type LoginOptions, type PreparedLogin } from './login.js';
 import { generatedPasswordLogin, suppliedPasswordLogin } from './passwords.js';
@@ -101,6 +102,8 @@ async function writeClientConfig(run: Run, request: LoginRequest, format: Client
     brokers: hasCertificate(user) ? certificateBootstrapServers(run.cluster) : bootstrapInfoOf(run.cluster).brokers.split(','),
   };
   const files = clientConfigFiles(format, settings, path);
+  if (format === 'java-share' && settings.group !== null)
+    await request.users.setGroupConfig(settings.group, ...SHARE_READ_COMMITTED_CONFIG);
   const staged = await stagePrivateFiles(files, (text) => isGeneratedClientConfig(text, settings), keepsExistingFile);
   try {
     for (const text of await keepOutOfGit(

@@ -112,7 +112,7 @@ ${settings.group === null ? '' : `# Leave this out of the options of a Spark que
     comment: '#',
     text: (
       settings,
-    ) => `# For a Java share consumer. It gets aborted records unless its group has the config share.isolation.level=read_committed.
+    ) => `# For a Java share consumer. To skip aborted records, its group needs share.isolation.level=read_committed, as the one below has.
 ${javaConnection(settings)}
 ${settings.group === null ? '' : `group.id=${escapePropertyValue(settings.group)}\n`}`,
   },

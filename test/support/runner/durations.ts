@@ -22,6 +22,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'world/world': 150,
   'cluster/add-broker': 80,
   'cluster/applications': 150,
+  'cluster/applications-defaults': 400,
   'cluster/applications-failover': 600,
   'cluster/applications-faults': 600,
   'cluster/applications-files': 300,

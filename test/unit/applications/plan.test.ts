@@ -6,6 +6,7 @@ import {
   renameWarnings,
   writtenFileWarnings,
 } from '../../../src/features/applications/plan/moves.js';
+import { upgradeNotes } from '../../../src/features/applications/plan/upgrade-notes.js';
 import { pendingApplicationNotes } from '../../../src/plan/pending-applications.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
 import { clusterWith, HOSTS, totalsOf } from '../../support/applications/fixtures.js';
@@ -33,6 +34,30 @@ it('makes every Java client of an application read committed records, except a s
 it('makes both producers of Kafka 0.8 wait for all in-sync replicas', () => {
   const { files } = totalsOf(resolveClusterFromInventory(clusterWith({}, { kafka: '0.8.2.1' }))).placed.layout;
   expect(files.find(({ path }) => path.endsWith('.kafka.properties'))?.text).toContain('\nrequest.required.acks=-1\nacks=all\n');
+});
+
+it.each([
+  ['4.4.0', /^isolation.*\n/m, [/only committed records.*SHARE_PROPERTIES/, /moves its checkpoint \/tmp\/q/, /one last time/]],
+  ['0.8.2.1', /^acks.*\n/m, [/wait for all in-sync replicas/]],
+] as const)('launch says once what an application of 0.10.0 will feel on Kafka %s', (kafka, added, expected) => {
+  const resolved = resolveClusterFromInventory(clusterWith({}, { kafka }));
+  const { paths, placed } = totalsOf(resolved);
+  const path = `${paths.conf}.kafka.properties`;
+  const planned = placed.layout.files.find((file) => file.path === path)?.text ?? '';
+  const queries = [{ checkpoint: '/tmp/q' }, { hasTemporaryCheckpoint: true }].map((one) => ({
+    name: 'q',
+    batchId: 1,
+    intervalMs: 0,
+    ...one,
+  }));
+  const notesWith = (text: string) => {
+    const state = fileOf(JSON.stringify({ state: 'running', pid: 1, at: '', queries }), 0o600);
+    const services = { 'app-totals': runningService('', { pid: 1 }) };
+    const host = freshHost(HOSTS[0], { services, files: { [path]: fileOf(text, 0o644), [paths.state]: state } });
+    return upgradeNotes(totalsOf(resolved, new Map([[host.host, host]])));
+  };
+  expect(notesWith(planned.replace(added, ''))).toEqual(expected.map((pattern): unknown => expect.stringMatching(pattern)));
+  expect(notesWith(planned)).toEqual([]);
 });
 
 it('provision names the applications that launch would change', () => {

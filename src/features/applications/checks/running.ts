@@ -136,8 +136,8 @@ const applicationProgress = check({
   limits: PROGRESS_LIMITS,
   explain:
     'Checks the structured streaming queries of each application. It is critical if records have been waiting for critSeconds, on top ' +
-    'of the trigger interval, any maxTriggerDelay and twice the last batch time, without a batch being committed. It warns of a query without the option ' +
-    'checkpointLocation, which starts over at every restart, of a checkpoint in a temporary directory, and of state that no query uses any more. ' +
+    'of the trigger interval, any maxTriggerDelay and twice the last batch time, without a batch being committed. It warns of a query that starts ' +
+    'over at every restart, as a console or memory sink without checkpointLocation does, of a checkpoint in a temporary directory, and of state that no query uses any more. ' +
     'A DStream or a plain program has no such query; kafka.lag covers its ' +
     'consumer group.',
   judge: ({ facts }, resolved, placed, limits) =>
@@ -152,7 +152,7 @@ const applicationProgress = check({
     }),
 });
 
-function judgeQuery(query: QueryState, { application, placed, paths, host, target }: Observed, limits: typeof PROGRESS_LIMITS): Finding {
+function judgeQuery(query: QueryState, { placed, paths, host, target }: Observed, limits: typeof PROGRESS_LIMITS): Finding {
   const { name, batchId, intervalMs, maxDelayMs = 0, batchMs = 0, lag = null, waitingSince } = query;
   const waitingMs = waitingSince === undefined ? 0 : ageByHostClockMs(waitingSince, host);
   const records = lag === null ? 'records' : pluralize(lag, 'record');
@@ -174,7 +174,7 @@ function judgeQuery(query: QueryState, { application, placed, paths, host, targe
     return warn(target, lag, `${name} has a temporary checkpoint, so it loses its position at every restart`, fix);
   }
   if (query.checkpoint !== undefined && isTemporary(query.checkpoint, paths)) {
-    const fix = remedy`While ${application.name} is stopped, move that directory into ${paths.localCheckpoint}, set the option checkpointLocation to its new path in FAMS_OPS_CHECKPOINT, then run ${conditional(ops.launch)}.`;
+    const fix = remedy`Run ${ops.launch}, which moves it into FAMS_OPS_CHECKPOINT.`;
     return warn(
       target,
       lag,

@@ -9,7 +9,7 @@ import { requireDeployedProperties } from '../../static-config.js';
 import { withActiveController } from './active-controller.js';
 import { featureAdmin } from './features.js';
 import { measureProduceLatency } from './probe.js';
-import { setClusterConfig, readBrokerConfig } from './configs.js';
+import { CLUSTER_DEFAULT_RESOURCE, readBrokerConfig, setConfig } from './configs.js';
 import { commitOffsets, deleteGroup } from './group-changes.js';
 import { readGroups } from './groups.js';
 import { withNodeConnection, withBroker, withAnyBroker, type AdminContext } from './connections.js';
@@ -71,7 +71,7 @@ export const kraftAdminFactory =
       },
       logDirs: (broker) => withBroker(context, runningBrokerId(broker), readLogDirs),
       topicDeletion: (facts) => kraftTopicDeletionSetting(resolved, facts),
-      setClusterConfig: (key, value) => withAnyBroker(context, (broker) => setClusterConfig(broker, key, value)),
+      setClusterConfig: (key, value) => withAnyBroker(context, (broker) => setConfig(broker, CLUSTER_DEFAULT_RESOURCE, key, value)),
       deleteTopics: (names) => withAnyBroker(context, (broker) => deleteTopics(broker, names)),
       ...offsets,
       compareReplicas: (metadata) => compareKraftReplicas(context, offsets, metadata),

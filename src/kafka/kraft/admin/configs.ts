@@ -6,6 +6,7 @@ import { arrayField, booleanField, numberField, nullableField, stringField, stru
 
 export const topicResource = (name: string) => ({ resourceType: 2, resourceName: name });
 export const brokerResource = (id: number) => ({ resourceType: 4, resourceName: String(id) });
+export const groupResource = (name: string) => ({ resourceType: 32, resourceName: name });
 export const CLUSTER_DEFAULT_RESOURCE = { resourceType: 4, resourceName: '' } as const;
 
 export const describeConfigs = defineKafkaApiCall(
@@ -67,8 +68,13 @@ export const alterConfigs = defineKafkaApiCall(
 /** A null `value` deletes the override, which restores the inherited value. */
 export const toAlterableConfig = (name: string, value: string | null) => ({ name, configOperation: value === null ? DELETE : SET, value });
 
-export async function setClusterConfig(broker: BrokerClient, key: string, value: string): Promise<void> {
-  const resources = [{ ...CLUSTER_DEFAULT_RESOURCE, configs: [toAlterableConfig(key, value)] }];
+export async function setConfig(
+  broker: BrokerClient,
+  resource: ReturnType<typeof groupResource>,
+  key: string,
+  value: string,
+): Promise<void> {
+  const resources = [{ ...resource, configs: [toAlterableConfig(key, value)] }];
   const { responses } = await broker.send(alterConfigs, { resources });
   for (const result of responses) throwOnErrorCode(broker, `Could not set ${key}`, result);
 }

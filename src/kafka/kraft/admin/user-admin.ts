@@ -2,6 +2,7 @@
 import type { UserAdmin } from '../../../model/kafka-admin.js';
 import { withAnyBroker, withBroker, type AdminContext } from './connections.js';
 import { applyAclChanges, createNamedAcls, deleteUserAcls, listAcls } from './acls.js';
+import { groupResource, setConfig } from './configs.js';
 import { checkCanReload, reloadListenerCertificate } from './listener-reload.js';
 import { alterClientQuotas, readClientQuotas } from './quotas.js';
 import { readCredentialsAndAcls, deleteScramCredential, upsertScramCredential, upsertScramPlaceholders } from './scram.js';
@@ -25,6 +26,7 @@ export function userAdmin(context: AdminContext): UserAdmin {
     readFrom: (id) => withBroker(context, id, readCredentialsAndAcls),
     setPlaceholders: (users) => withAnyBroker(context, (broker) => upsertScramPlaceholders(broker, users)),
     alterQuotas: (changes) => alterClientQuotas(context, changes),
+    setGroupConfig: (group, key, value) => withAnyBroker(context, (broker) => setConfig(broker, groupResource(group), key, value)),
     listAcls: () => withAnyBroker(context, listAcls),
     createAcls: (acls) => withAnyBroker(context, (broker) => createNamedAcls(broker, acls)),
     checkCanReload: (host) => checkCanReload(context, host),

@@ -14,7 +14,7 @@ import org.apache.hadoop.fs.Path;
  * path or a URL. Must match src/features/applications/model/places.ts.
  */
 final class Places {
-  private static final String FILE = "file:";
+  static final String FILE = "file:";
   private final Map<String, String> roots = new LinkedHashMap<>();
   private final HadoopStorage.Client bucket;
 

@@ -22,6 +22,8 @@ final class Queries implements Workload {
   private static final long GRACE_MS = 2000;
   /** How long a new query waits for those that have a restored checkpoint. */
   private static final long NEXT_QUERY_MS = 60_000;
+  /** How long an unnamed query waits for a second one of its kind, whose checkpoint it may have got if an update has added it. */
+  private static final long LOOKALIKE_MS = 10_000;
   private static final long POLL_MS = 50;
   /** Null on executors. */
   private static volatile Queries instance;
@@ -29,6 +31,7 @@ final class Queries implements Workload {
   private final Launcher launcher;
   private final Places places;
   private final QueryRecords records;
+  private final ManagedCheckpoints managed;
   private final QueryReport report;
   private final CheckpointChanges changes;
   /** By checkpoint, so that a query that the application starts again replaces its earlier run. */
@@ -41,6 +44,7 @@ final class Queries implements Workload {
     this.launcher = launcher;
     records = new QueryRecords(launcher.checkpoint, launcher.generation.group);
     places = launcher.generation.places;
+    managed = new ManagedCheckpoints(launcher.checkpoint, places, System.getProperty("java.io.tmpdir"), launcher.settings.get("sharedDirectory"));
     report = new QueryReport(launcher.settings.runFile("queries"));
     changes = new CheckpointChanges(launcher.checkpoint, places);
   }
@@ -74,9 +78,11 @@ final class Queries implements Workload {
   static void beforeBatch(Path checkpoint) {
     Query query = at(checkpoint);
     if (query == null || query.logsOffsetsLast()) return;
+    if (query.place.startsWith(ManagedCheckpoints.UNNAMED))
+      while (!instance.isDraining && query.execution.isActive() && Launcher.workingMs() - query.startedMs < LOOKALIKE_MS) pause(POLL_MS);
     if (!instance.isDraining) instance.require(query, () -> {
       boolean mayStartOthers = Launcher.workingMs() - instance.lastStartMs < NEXT_QUERY_MS;
-      if (query.batchId < 0 && !query.hasTemporaryCheckpoint()) instance.records.requireNoUnclaimed(query, instance.places, mayStartOthers);
+      if (query.batchId < 0 && !query.hasTemporaryCheckpoint()) instance.records.requireNoUnclaimed(query, instance.queries.values(), instance.places, mayStartOthers);
       instance.records.requireSameTopics(query);
     });
     if (instance.isDraining) park(query);
@@ -99,6 +105,23 @@ final class Queries implements Workload {
   private static void park(Query query) {
     query.isParked = true;
     new Semaphore(0).acquireUninterruptibly();
+  }
+
+  /** Fails the application, because the program could catch an exception and go on without the query. */
+  String locate(ManagedCheckpoints.Request query) {
+    String problem;
+    try {
+      synchronized (records) {
+        return managed.locate(query);
+      }
+    } catch (ManagedCheckpoints.AmbiguousQueryException e) {
+      problem = e.getMessage();
+    } catch (Hold | IOException e) {
+      problem = "cannot move the checkpoint " + query.location() + " into FAMS_OPS_CHECKPOINT: " + Status.rootCauseOf(e);
+    }
+    isDraining = true;
+    launcher.fail(problem, "");
+    throw new IllegalStateException(problem);
   }
 
   /** Spark only logs the exception of a listener, and would run the query unchecked. */

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.spark.sql.catalyst.plans.logical.LogicalPlan;
 import org.apache.spark.sql.catalyst.streaming.StreamingRelationV2;
+import org.apache.spark.sql.connector.catalog.Table;
 import org.apache.spark.sql.connector.read.streaming.CompositeReadLimit;
 import org.apache.spark.sql.connector.read.streaming.ReadLimit;
 import org.apache.spark.sql.connector.read.streaming.ReadMinRows;
@@ -41,7 +43,7 @@ final class Query {
   /** Whether all its Kafka sources do. Their offsets say nothing of a topic with the same name in this cluster. */
   final boolean readsOtherCluster;
   final boolean readsCommitted;
-  private final long startedMs = Launcher.workingMs();
+  final long startedMs = Launcher.workingMs();
   /** The last batch that the checkpoint has; -1 for none. */
   volatile long batchId;
   /** Whether its checkpoint has passed all checks. */
@@ -64,13 +66,18 @@ final class Query {
     root = new Path(execution.resolvedCheckpointRoot());
     place = places.placeOf(Places.locationOf(root));
     files = new QueryCheckpoint(storageAt(root), places.locationOf(place));
-    List<CaseInsensitiveStringMap> sources = CollectionConverters.asJava(execution.analyzedPlan().collectLeaves()).stream()
-        .flatMap(leaf -> leaf instanceof StreamingRelationV2 source ? Stream.of(source.extraOptions()) : Stream.empty())
-        .filter(options -> options.containsKey(SERVERS)).toList();
+    List<CaseInsensitiveStringMap> sources = kafkaSourcesOf(execution.analyzedPlan());
     readsOtherCluster = !sources.isEmpty() && sources.stream().noneMatch(options -> group.mayBeThisCluster(options.get(SERVERS)));
     readsCommitted = sources.stream().allMatch(options -> "read_committed".equals(options.get("kafka.isolation.level")));
     scala.Option<Object> latest = execution.commitLog().getLatestBatchId();
     batchId = latest.isDefined() ? (Long) latest.get() : -1;
+  }
+
+  /** The options of each. */
+  static List<CaseInsensitiveStringMap> kafkaSourcesOf(LogicalPlan plan) {
+    return CollectionConverters.asJava(plan.collectLeaves()).stream()
+        .flatMap(leaf -> leaf instanceof StreamingRelationV2 source ? Stream.of(source.extraOptions()) : Stream.empty())
+        .filter(options -> options.containsKey(SERVERS)).toList();
   }
 
   /** Uses the application's own credentials. */
@@ -90,13 +97,19 @@ final class Query {
   }
 
   String name() {
-    return execution.name() != null ? execution.name() : !place.startsWith("/") || place.equals("/") ? "query" : place.substring(1, place.length() - 1);
+    if (execution.name() != null) return execution.name();
+    if (isManaged()) return place.substring(ManagedCheckpoints.ROOT.length(), place.length() - 1);
+    return !place.startsWith("/") || place.equals("/") ? "query" : place.substring(1, place.length() - 1);
   }
 
-  /** The names are part of the record; see src/features/applications/model/queries.ts. */
-  String sinkKind() {
-    String name = execution.sink().getClass().getName().toLowerCase(Locale.ROOT);
-    return execution.sink() instanceof FileStreamSink ? "files" : Stream.of("kafka", "delta", "iceberg", "foreach").filter(name::contains).findFirst().orElse("other");
+  boolean isManaged() {
+    return place.startsWith(ManagedCheckpoints.ROOT);
+  }
+
+  /** The names are part of the record, and of the places of unnamed queries; see src/features/applications/model/queries.ts. */
+  static String kindOf(Table sink) {
+    String name = sink.getClass().getName().toLowerCase(Locale.ROOT);
+    return sink instanceof FileStreamSink ? "files" : Stream.of("kafka", "delta", "iceberg", "foreach").filter(name::contains).findFirst().orElse("other");
   }
 
   /** The directory of a file sink; null for any other sink. The sink shows it only as `FileSink[PATH]`. */
@@ -135,9 +148,9 @@ final class Query {
         : limit instanceof ReadMinRows minimum ? minimum.maxTriggerDelayMs() : 0).max().orElse(0);
   }
 
-  /** Spark makes one up for a query without the option checkpointLocation, and a new one at each start. */
+  /** Spark makes one up for a console or memory sink without the option checkpointLocation, and a new one at each start. */
   boolean hasTemporaryCheckpoint() {
-    return root.getName().matches("(temporary-)?\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    return !isManaged() && root.getName().matches("(temporary-)?\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
   }
 
   void onCommitted(long id) throws IOException {

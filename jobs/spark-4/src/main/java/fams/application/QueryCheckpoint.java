@@ -139,6 +139,12 @@ final class QueryCheckpoint {
     if (source != null) for (String name : source.visibleFiles()) root.copy(source.root, name);
   }
 
+  /** The copy counts as changed only if its source does. */
+  void copyFrom(QueryCheckpoint source) throws IOException {
+    replaceWith("copy-" + source.id(), source);
+    if (!source.isChanged()) deleteOriginals();
+  }
+
   void delete() throws IOException {
     deleteOriginals();
     deleteFiles();

@@ -32,7 +32,7 @@ final class QueryRecords {
   static final String UNMOVED = "unmoved";
   private static final String QUERY = "query.";
   /** The key is there until the query has committed a batch. */
-  private static final String IS_NEW = "isNew";
+  static final String IS_NEW = "isNew";
   private final Checkpoint checkpoint;
   private final ApplicationGroup group;
   private Map<TopicPartition, OffsetAndMetadata> committed = Map.of();
@@ -115,7 +115,7 @@ final class QueryRecords {
   synchronized void register(Query query, String version) throws Hold, IOException {
     Map<String, String> entries = checkpoint.section(prefixOf(query.place));
     if (!query.id().equals(entries.get(ID))) entries.clear();
-    entries.putAll(Map.of(ID, query.id(), "name", query.name(), "sink", query.sinkKind(), CheckpointChanges.VERSION, version));
+    entries.putAll(Map.of(ID, query.id(), "name", query.name(), "sink", Query.kindOf(query.execution.sink()), CheckpointChanges.VERSION, version));
     entries.put("readsCommitted", Boolean.toString(query.readsCommitted));
     entries.keySet().removeAll(List.of(IS_UNUSED, IS_UNCLAIMED, PREVIOUS_ID));
     if (query.readsOtherCluster) entries.keySet().removeIf(key -> key.startsWith(TOPIC));
@@ -127,16 +127,21 @@ final class QueryRecords {
   }
 
   /**
-   * Keeps a query from starting over because its checkpointLocation is not the one with which its checkpoint was saved.
+   * Keeps a query from starting over because its checkpointLocation is not the one with which its checkpoint was saved, or because it
+   * was not recognized, and so got another managed checkpoint.
+   * @param started the queries of this process
    * @param mayStartOthers whether the application may still be starting its other queries
    */
-  void requireNoUnclaimed(Query query, Places places, boolean mayStartOthers) throws Hold, IOException {
+  void requireNoUnclaimed(Query query, Collection<Query> started, Places places, boolean mayStartOthers) throws Hold, IOException {
     for (String place : placesIn(checkpoint.section("").keySet())) {
       Map<String, String> entries = checkpoint.section(prefixOf(place));
-      QueryCheckpoint files = entries.containsKey(IS_UNCLAIMED) && !entries.containsKey(IS_UNUSED) ? places.checkpointAt(place) : null;
+      boolean isInstalled = entries.containsKey(IS_UNCLAIMED);
+      boolean mayBeItsOwn = query.isManaged() && place.startsWith(ManagedCheckpoints.ROOT) && started.stream().noneMatch(other -> other.place.equals(place));
+      QueryCheckpoint files = (isInstalled || mayBeItsOwn) && !entries.containsKey(IS_UNUSED) ? places.checkpointAt(place) : null;
       if (files == null || files.lastCommitted() < 0) continue;
       if (mayStartOthers) throw new Hold(Hold.Cause.UNAVAILABLE, "waiting for the query of " + files.location);
-      throw new Hold(Hold.Problem.UNCLAIMED, query.files.location, "is new, while no query uses " + files.location + ", which a restore or a failover has installed");
+      throw new Hold(Hold.Problem.UNCLAIMED, query.files.location, "is new, while no query uses " + files.location
+          + (isInstalled ? ", which a restore or a failover has installed" : ", which may be its own from when it had another name, path, sink or topics"));
     }
   }
 
