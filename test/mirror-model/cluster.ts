@@ -1,6 +1,8 @@
 // One simulated cluster: logs, configs, ACLs, groups, and MirrorMaker 2 on its workers. Every call lets the world move on.
 import { CHECKPOINTS_TOPIC, MIRROR_TOPICS } from '../../src/features/mirror/model/names.js';
 import type { PairMember, RecordDigest, MemberState } from '../../src/features/mirror/model/member.js';
+import { aclsWithout } from '../../src/features/mirror/model/acls.js';
+import { MIRROR_READER } from '../../src/features/mirror/model/claims.js';
 import { AppError } from '../../src/errors/app-error.js';
 import type { Acl } from '../../src/model/acls.js';
 import type { Cluster, Topic } from '../../src/model/cluster.js';
@@ -86,6 +88,8 @@ export class SimulatedCluster {
   readonly workers = new MirrorMaker(this);
   password: string | null = null;
   peerPassword: string | null = null;
+  /** On the brokers' hosts. */
+  peerConfig: string | null = null;
   private compared: readonly SavedComparison[] = [];
 
   constructor(name: string, now = (): number => 0) {
@@ -141,12 +145,28 @@ export class SimulatedCluster {
   may(principal: string, operation: string, name: string, type = 'Topic'): boolean {
     const matching = this.acls.filter(
       (acl) =>
-        acl.principal === principal &&
+        [principal, 'User:*'].includes(acl.principal) &&
         acl.operation === operation &&
         acl.resourceType === type &&
         (acl.patternType === 'Prefixed' ? name.startsWith(acl.resourceName) : [name, '*'].includes(acl.resourceName)),
     );
     return matching.length > 0 && matching.every(({ permission }) => permission === 'Allow');
+  }
+
+  /** The brokers start without fams-ops, and do what Fence.java does. */
+  boot(): void {
+    this.isUp = true;
+    const { peer, stored, peerConfig } = this;
+    if (peer?.isUp !== true || stored?.role !== 'primary' || peerConfig?.includes(`"${peer.password}"`) !== true) return;
+    const claimOf = ({ acls }: SimulatedCluster): number =>
+      Math.max(0, ...acls.map(({ resourceName }) => Number(/^fams-ops-took-over-(\d+)$/.exec(resourceName)?.[1] ?? 0)));
+    const claimed = claimOf(peer);
+    if (!peer.may(MIRROR_READER, 'Describe', 'kafka-cluster', 'Cluster') || claimed <= Math.max(stored.epoch, claimOf(this))) return;
+    const denials = this.acls
+      .filter(({ principal, operation }) => principal === MIRROR_READER && operation === 'Read')
+      .map((acl) => ({ ...acl, principal: 'User:*', permission: 'Deny', operation: 'Write' }));
+    const mark = { ...grant(MIRROR_READER, 'Describe', `fams-ops-superseded-${claimed}`), patternType: 'Literal' };
+    this.acls.push(...aclsWithout([mark, ...denials], this.acls));
   }
 
   commit(group: string, partition: PartitionId, offset: number): void {
@@ -216,9 +236,11 @@ export class SimulatedCluster {
       connect: this.workers.admin(call),
       credentials: () => call(() => ({ password: this.peerPassword, isComplete: true })),
       installCredentials: (password) => call(() => void (this.peerPassword = password)),
+      hasPeerConfig: (text) => call(() => text === this.peerConfig),
+      installPeerConfig: (text) => call(() => void (this.peerConfig = text)),
       acceptsPassword: (password) => call(() => password === this.password),
       setPassword: (password) => call(() => void (this.password = password)),
-      removeCredentials: () => call(() => void (this.password = this.peerPassword = null)),
+      removeCredentials: () => call(() => void (this.password = this.peerPassword = this.peerConfig = null)),
     };
   }
 

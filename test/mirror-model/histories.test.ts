@@ -30,6 +30,7 @@ const weighted: readonly (readonly [weight: number, step: fc.Arbitrary<Step>])[]
   [4, fc.record({ kind: kind('failover'), fault })],
   [1, fc.record({ kind: kind('source-lost'), lost: kind('primary', 'ssh', 'network', 'frozen') })],
   [3, fc.record({ kind: kind('start'), killedAfter })],
+  [3, fc.record({ kind: kind('boot') })],
   [2, fc.record({ kind: kind('streams') })],
   [2, fc.record({ kind: kind('process'), processor: fc.constantFrom(...PROCESSORS) })],
   [1, fc.record({ kind: kind('move-key'), removesOnStandby: fc.boolean(), addsOnStandby: fc.boolean() })],
@@ -112,6 +113,7 @@ describe.each([
       [...PROCESSORS.map((processor): Step => ({ kind: 'process', processor })), FAILOVER, VERIFY, PROVISION, FAILOVER, VERIFY, FAILOVER],
       'state moved',
     ],
+    ['the old primary boots', [SOURCE_LOST, { kind: 'boot' }, VERIFY, PROVISION, { kind: 'boot' }], 'old primary fenced'],
     ['only SSH to the primary is down', [{ ...SOURCE_LOST, lost: 'ssh' }], 'takeover refused'],
     [
       'the primary is truncated and grows again',

@@ -60,7 +60,7 @@ function layout(instance: Instance, resolved: ResolvedInstances): Layout {
   const tools = planBundleInstall(BROKER_TOOLS.name, instance, resolved, `${places.bundles}/${BROKER_TOOLS.directory}`);
   const node = kraftNodeLayout(brokerSpec, instance, resolved, {
     properties: { path: `${places.conf}/server.properties`, text: serverProperties(instance, places, resolved), mode: 0o644 },
-    jvm: { stopMs: 180_000, sampledDirs: dataDirs.map(({ path }) => path) },
+    jvm: { stopMs: 180_000, sampledDirs: dataDirs.map(({ path }) => path), preStart: preStartFile(places) },
     ports: brokerListenersFor(resolved.cluster).map(({ port }): PortSpec => ({
       name: port,
       address: host.address,
@@ -94,6 +94,13 @@ const demotionFiles = ({ bin }: HostDirs, classPath: readonly string[]): readonl
   { path: `${bin}/demote.sh`, text: readTemplate('service/demote.sh'), mode: 0o755 },
   { path: `${bin}/kafka.demote`, text: `${classPath.join(':')}\n`, mode: 0o644 },
 ];
+
+/** Every broker has it, so that setting up a standby restarts none. */
+const preStartFile = ({ base, bin }: HostDirs): PlannedFile => ({
+  path: `${bin}/kafka.before`,
+  text: fillTemplate(readTemplate('kafka/4/kafka.before'), { base: shellQuote(base) }),
+  mode: 0o755,
+});
 
 /** Environment for operators who run Kafka's own command-line tools on the host. */
 const toolsEnvFile = ({ java }: Instance, places: HostDirs): PlannedFile => ({

@@ -79,7 +79,7 @@ export const securityProperties = (instance: Instance, places: HostDirs, resolve
 
 interface NodeParts extends Pick<Layout, 'ports' | 'connectsTo' | 'dataDirs' | 'files' | 'certificates' | 'listenerCertificate'> {
   readonly properties: PlannedFile;
-  readonly jvm: Pick<JvmService, 'flags' | 'stopMs' | 'sampledDirs'>;
+  readonly jvm: Pick<JvmService, 'flags' | 'stopMs' | 'sampledDirs' | 'preStart'>;
   readonly membership: Pick<ClusterMembershipFiles, 'caKey' | 'clientCaKey' | 'passwordHistory' | 'format'>;
   /** The truststore of the client certificate listener. */
   readonly truststore?: PlannedFile;

@@ -77,7 +77,7 @@ it('reports a new changelog, and refuses a failover until provision has added it
   const world = await idleWorld();
   applyEvent({ kind: 'process', processor: SUMS }, world, world.east);
   expect(await problemsIn(world)).toContain(
-    `crit topic ${SUMS.changelog} is not mirrored yet, so group sums would lose its state in a takeover`,
+    `warn topic ${SUMS.changelog} is not mirrored yet, so group sums would lose its state in a takeover`,
   );
   expect(await world.failover(world.west)).toMatchObject({
     message: `west lacks topics, partitions or configs: ${SUMS.changelog}. Nothing was changed.`,

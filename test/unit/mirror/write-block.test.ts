@@ -1,5 +1,10 @@
 // Tests when the write block is set and lifted, on the clusters of test/mirror-model.
-import { describe, expect, it, vi } from 'vitest';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { inventoriesMirroring } from '../../../src/features/mirror/flows/peer.js';
+import { takeoverAclsIn } from '../../../src/features/mirror/model/fence.js';
 import { AppError } from '../../../src/errors/app-error.js';
 import { warningsOf } from '../../../src/run/reconcile/confirmations.js';
 import { APPLICATION, grant } from '../../mirror-model/cluster.js';
@@ -53,6 +58,58 @@ describe('the start of an old primary', () => {
     await succeed(world.start(world.east));
     expect(world.east.stored?.denied).toEqual([{ topic: 'orders', principals: [APPLICATION] }]);
   });
+});
+
+describe('an old primary that boots', () => {
+  async function fencedWorld(): Promise<World> {
+    const world = await afterTakeover();
+    world.east.boot();
+    return world;
+  }
+  const takeoverAcls = ({ east, west }: World) => [east, west].flatMap(({ acls }) => takeoverAclsIn(acls));
+
+  it('accepts no write wherever provision is killed, and can be failed back to', async () => {
+    for (let after = 1; ; after += 7) {
+      const world = await fencedWorld();
+      await world.provision(world.east, { kind: 'kill', after });
+      expect([world.isWritable(world.east), world.isWritable(world.west)]).toEqual([false, true]);
+      if (world.ticks === after) continue;
+      expect(takeoverAcls(world)).toEqual([]);
+      await succeed(world.failover(world.east));
+      world.east.boot();
+      world.assertNothingLost(world.east);
+      break;
+    }
+  });
+
+  it('stays blocked while the new primary cannot be read, until it takes over itself', async () => {
+    const world = await fencedWorld();
+    const { east, west } = world;
+    west.isUp = false;
+    await succeed(world.provision(east));
+    expect(world.isWritable(east)).toBe(false);
+    expect((await succeed(world.verify(east)))[0]?.message).toMatch(/^east denies writes because the other cluster has taken over/);
+    expect(await world.failover(east, 'source-lost')).toMatchObject({ epoch: 3 });
+    west.boot();
+    east.boot();
+    expect([world.isWritable(east), world.isWritable(west)]).toEqual([true, false]);
+  });
+
+  it('can fail over before provision has given the brokers of 0.10.0 their config', async () => {
+    const world = await idleWorld();
+    world.east.peerConfig = world.west.peerConfig = null;
+    await succeed(world.failover(world.west));
+    expect([await world.provision(world.west), await world.provision(world.west)]).toEqual([2, 0]);
+  });
+});
+
+it('finds the inventory that mirrors a cluster, among the other files of its directory', async () => {
+  const dir = await mkdtemp(join(tmpdir(), 'pair-'));
+  onTestFinished(() => rm(dir, { recursive: true }));
+  const west = await readFile('inventory/west.yaml', 'utf8');
+  const files = { 'west.yaml': west, 'north.yaml': west.replaceAll('east.yaml', 'far-east.yaml'), 'notes.yml': 'east.yaml: [' };
+  for (const [name, text] of Object.entries(files)) await writeFile(join(dir, name), text);
+  expect(await inventoriesMirroring({ file: join(dir, 'east.yaml') })).toEqual([join(dir, 'west.yaml')]);
 });
 
 it.each([

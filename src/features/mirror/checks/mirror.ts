@@ -16,6 +16,16 @@ function judgeRoles({ own, peer, unfinished, isRemoved, refusals }: MirrorStatus
   const pairMembers = typeof peer === 'string' ? [own] : [own, peer];
   const roles = pairMembers.map(roleText).join(', and ');
   const epoch = own.record?.epoch ?? null;
+  const fenced = pairMembers.find(({ isFenced, record }) => isFenced && record?.role === 'primary');
+  if (fenced !== undefined)
+    return [
+      crit(
+        CLUSTER,
+        epoch,
+        `${fenced.name} denies writes because the other cluster has taken over, and is not its standby yet`,
+        remedy`Run ${ops.provision} once both clusters can be reached. If the other one is gone for good, run ${conditional(destroys('fams-ops failover --source-lost --allow data-loss -i', fenced.file))}.`,
+      ),
+    ];
   if (pairMembers.length === 2 && pairMembers.every(({ record }) => record?.role === 'primary'))
     return [
       crit(
@@ -106,7 +116,7 @@ function judgeTopics({ held, newStateTopics, orphans, faults }: MirrorFlow, stat
   return [
     ...held.map(({ name, reason, fix }) => crit(`topic ${name}`, null, `is not mirrored: ${reason}`, fix)),
     ...newStateTopics.map(({ name, group }) =>
-      crit(
+      warn(
         `topic ${name}`,
         null,
         `is not mirrored yet, so group ${escapeInvisibleChars(group)} would lose its state in a takeover`,
@@ -125,9 +135,9 @@ const mirrorTopics = check({
   title: 'Every selected topic is mirrored',
   explain:
     'A topic that the mirror cannot continue is critical: it was created again or truncated on the primary, the standby has records of ' +
-    'its own, or the settings differ. After --source-lost, the offsets of the records that only the old primary has are listed. A ' +
-    'changelog or repartition topic that is not mirrored yet, although the input of its group is, is critical too. Any other new ' +
-    'topic or partition, a topic that only the standby has, and anything else that "fams-ops provision" would change in the mirror, is a warning.',
+    'its own, or the settings differ. After --source-lost, the offsets of the records that only the old primary has are listed. A new ' +
+    'topic or partition, a new changelog of a group that reads a mirrored topic, ' +
+    'a topic that only the standby has, and anything else that "fams-ops provision" would change in the mirror, is a warning.',
   judge: ({ status }) => judgeFlow(status, judgeTopics, 'the mirror has every selected topic and partition'),
 });
 

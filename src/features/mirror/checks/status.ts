@@ -15,6 +15,7 @@ import { compareTopics, ENDS_ALLOWANCE, type CompareOptions, type TopicCompariso
 import { takeSnapshots, type PartitionSnapshot } from '../model/compare/snapshot.js';
 import { conflictRemedy } from '../plan/conflicts.js';
 import { isPurgedByStreams } from '../model/configs.js';
+import { fenceEpochOf } from '../model/fence.js';
 import { checkpointedGroups, examineGroups, groupsOn, readGroups, type GroupPair, type GroupStatus } from '../model/groups.js';
 import { measureLag, obstacleOf, saturatedRateOf, stalledPartitions, type PartitionLag } from '../model/lag.js';
 import { RECORDS_CONNECTOR } from '../model/names.js';
@@ -43,6 +44,8 @@ export interface MemberStatus {
   readonly record: MirrorRecord | null;
   /** The mirrored topics that an application can write to. */
   readonly writable: readonly string[];
+  /** Whether its brokers have denied writes because the peer has taken over. */
+  readonly isFenced: boolean;
 }
 
 export interface StatusRequest extends Pick<CompareOptions, 'onProgress'> {
@@ -118,7 +121,13 @@ function memberStatusOf(observed: ObservedMember, peer: PairMember | null): Memb
   const { member, topics } = observed;
   const record = peer === null ? activeRecordOf(member) : currentRecordOf(member, peer);
   const mirrored = (record?.topics ?? []).map(({ name }) => name).filter((name) => topics.has(name));
-  return { name: member.name, file: member.cluster.file, record, writable: writableTopics(observed, mirrored) };
+  return {
+    name: member.name,
+    file: member.cluster.file,
+    record,
+    writable: writableTopics(observed, mirrored),
+    isFenced: fenceEpochOf(observed.acls) !== null,
+  };
 }
 
 export async function readMirrorStatus(member: PairMember, peer: PairMember | string, request: StatusRequest): Promise<MirrorStatus> {

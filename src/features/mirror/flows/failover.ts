@@ -86,7 +86,7 @@ async function failOver(run: Run, first: MemberContext, peer: Peer, options: Fai
   if (planned.run === null) return { ...plan, outcome: 'unchanged' };
   if (options.planOnly) return { ...plan, outcome: 'planned' };
   options.showPlan({ ...plan, outcome: 'planned' });
-  if (mode === 'source-lost' && planned.member.record()?.role === 'standby' && !allow.includes('data-loss'))
+  if (mode === 'source-lost' && plan.epoch !== planned.member.record()?.epoch && !allow.includes('data-loss'))
     throw new AppError(
       'RISK_REFUSED',
       `Records that were not copied stay on ${plan.standby}, and consumers read some records again. Nothing was changed.`,

@@ -4,7 +4,7 @@ import { withClusterLock } from '../../../run/reconcile/locked-run.js';
 import type { ClusterObservation } from '../../../run/observe.js';
 import type { Run } from '../../../run/run.js';
 import { requireUnchangedRecord } from './member/host-state.js';
-import { connectToPeer, readPeer, memberNameOf, type Peer } from './peer.js';
+import { connectToPeer, findWaitingPrimary, readPeer, memberNameOf, type Peer } from './peer.js';
 import { createStoppedMember, createPairMember } from './member/member.js';
 import type { PairMember, StoppedMember } from '../model/member.js';
 
@@ -26,13 +26,19 @@ export const hasBrokers = (metadata: ClusterObservation['metadata']): boolean =>
 /** Reads the peer's hosts again for each plan. A rolling restart can outlast a connection to one of them, so it then connects again. */
 export class PairReader {
   #peer: Peer | undefined;
+  #lookup: Promise<string | undefined> | undefined;
+
+  /** The inventory of a primary whose standby this cluster must become, although it has no record of that. Looks once in a run. */
+  waitingPrimary({ resolved }: ClusterObservation, { command, options }: Run): Promise<string | undefined> {
+    return (this.#lookup ??= findWaitingPrimary(resolved, command, options));
+  }
 
   async read(
     { resolved, facts, metadata }: ClusterObservation,
     { command, cluster, connections, options, dependencies }: Run,
   ): Promise<ReadPair> {
     if ([...(this.#peer?.run?.connections.sessions.values() ?? [])].some(({ lost }) => lost !== undefined)) this.close();
-    const { cluster: peerCluster, run } = (this.#peer ??= await connectToPeer(resolved, command, options));
+    const { cluster: peerCluster, run } = (this.#peer ??= await connectToPeer(resolved, command, options, {}, await this.#lookup));
     const peer = await readPeer(this.#peer, cluster, options);
     const context = { resolved, facts, live: { ...connections.live, signal: options.signal }, options, dependencies };
     const name = memberNameOf(cluster, peerCluster);

@@ -1,6 +1,7 @@
 // Finds the other cluster of a pair, through the inventory's `mirror` key or through the record on the hosts, and connects to it.
 import { existsSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { readdir, readFile } from 'node:fs/promises';
+import { basename, dirname, join, resolve } from 'node:path';
 import { mirrorRecordOf } from '../model/claims.js';
 import { AppError, errorMessageOf, errorReasonOf } from '../../../errors/app-error.js';
 import type { ConnectTimeouts } from '../../../hosts/timing.js';
@@ -14,7 +15,7 @@ import type { FlowOptions } from '../../../run/options.js';
 import { REAL_DEPENDENCIES, type Run } from '../../../run/run.js';
 import type { MemberContext } from './member/host-state.js';
 import { createPairMember } from './member/member.js';
-import type { PairMember } from '../model/member.js';
+import { activeRecordOf, type PairMember } from '../model/member.js';
 import { hasWorkers } from '../model/connect.js';
 
 export const isInPair = (resolved: ResolvedCluster): boolean => resolved.cluster.mirror !== undefined || mirrorRecordOf(resolved) !== null;
@@ -23,15 +24,16 @@ export const isInPair = (resolved: ResolvedCluster): boolean => resolved.cluster
 export type Peer =
   { readonly cluster: Cluster; readonly run: Run } | { readonly cluster: Cluster | null; readonly run: null; readonly reason: string };
 
-/** The caller closes `run.connections`. @throws AppError if a new `mirror.from` names an inventory that cannot be used */
+/** The caller closes `run.connections`. @param found from `findWaitingPrimary` @throws AppError if a new `mirror.from` names an inventory that cannot be used */
 export async function connectToPeer(
   resolved: ResolvedCluster,
   command: string,
   own: FlowOptions,
   timing: Partial<ConnectTimeouts> = {},
+  found?: string,
 ): Promise<Peer> {
   const { file, mirror } = resolved.cluster;
-  const inventory = mirror?.from ?? join(dirname(file), mirrorRecordOf(resolved)?.peer.inventory ?? '');
+  const inventory = found ?? mirror?.from ?? join(dirname(file), mirrorRecordOf(resolved)?.peer.inventory ?? '');
   // An existing pair must work without the other inventory, above all for --source-lost.
   const isNew = mirrorRecordOf(resolved) === null;
   const { questions, offline, acceptNewHostKeys, sink, signal, env } = own;
@@ -104,4 +106,46 @@ export async function readPeer(peer: Peer, own: Cluster, options: FlowOptions): 
     options.signal.throwIfAborted();
     return { member: errorReasonOf(error), context: null };
   }
+}
+
+/** The inventories in the same directory whose `mirror.from` is this one. */
+export async function inventoriesMirroring({ file }: Pick<Cluster, 'file'>): Promise<readonly string[]> {
+  const names = await readdir(dirname(file)).catch(() => []);
+  const others = names.filter((name) => /\.ya?ml$/.test(name) && name !== basename(file)).map((name) => join(dirname(file), name));
+  const isMirroring = async (other: string): Promise<boolean> => {
+    if (!(await readFile(other, 'utf8')).includes(basename(file))) return false;
+    const { mirror } = (await loadInventory(other)).cluster;
+    return mirror !== undefined && resolve(mirror.from) === resolve(file);
+  };
+  const matches = await Promise.all(others.map((other) => isMirroring(other).catch(() => false)));
+  return others.filter((_, i) => matches[i]);
+}
+
+/** A powered-off standby must not delay the first `provision` of its primary for long. */
+const LOOKUP_CONNECT_MS = 5000;
+
+/**
+ * A primary that was built again has neither the `mirror` key nor a record, so only the other inventory shows that it is in a pair.
+ * @returns that inventory, if its cluster has become the primary. One that cannot be read is usually a standby that does not exist yet.
+ */
+export async function findWaitingPrimary(resolved: ResolvedCluster, command: string, own: FlowOptions): Promise<string | undefined> {
+  const { cluster } = resolved;
+  if (!hasWorkers(cluster) || cluster.mirror !== undefined || resolved.mirror !== undefined) return undefined;
+  // The host keys of a cluster that has taken over are known.
+  const questions = {
+    interactive: own.questions.interactive,
+    confirm: () => Promise.resolve(false),
+    secret: (question: string) => own.questions.secret(question),
+    text: (question: string) => own.questions.text(question),
+  };
+  const options = { ...own, questions, acceptNewHostKeys: false, sink: () => undefined };
+  for (const inventory of await inventoriesMirroring(cluster)) {
+    const peer = await connectToPeer(resolved, command, options, { connectMs: LOOKUP_CONNECT_MS }, inventory).catch(() => null);
+    own.signal.throwIfAborted();
+    if (peer === null) continue;
+    const { member } = await readPeer(peer, cluster, options).finally(() => peer.run?.connections.close());
+    const record = typeof member === 'string' ? null : activeRecordOf(member);
+    if (record?.role === 'primary' && record.peer.name === cluster.name) return inventory;
+  }
+  return undefined;
 }

@@ -61,6 +61,7 @@ export class MirrorProvisioner {
     observation: Observation,
     run: PlanningRun,
     read: () => Promise<ReadPair>,
+    isPaired = isInPair(observation.resolved),
   ): Promise<ProvisionDecision> {
     const { resolved } = observation;
     const isLimited = run.options.limit.length > 0;
@@ -68,7 +69,7 @@ export class MirrorProvisioner {
       throw new AppError('USAGE', '--new-mirror-password applies to all hosts of a primary and its standby.', {
         todo: [isLimited ? 'Omit --limit.' : 'Omit the flag: this cluster is in no pair.'],
       });
-    if (!isInPair(resolved)) return decision;
+    if (!isPaired) return decision;
     if (isLimited && mirrorRecordOf(resolved)?.role !== 'standby')
       return { ...decision, notes: [...decision.notes, 'The mirror is not compared with --limit.'] };
     const pair = (this.#pair = await read());
@@ -192,7 +193,12 @@ export function mirrorParticipant(request: ProvisionRequest): ProvisionParticipa
     async plan(decision, observed, run) {
       const blocked = await planStart(decision, observed, run);
       // `replace` changes only its own cluster.
-      return run.command === 'replace' ? blocked : mirror.add(blocked, observed, run, () => reader.read(observed, run));
+      if (run.command === 'replace') return blocked;
+      const read = (): Promise<ReadPair> => reader.read(observed, run);
+      const primary = await reader.waitingPrimary(observed, run);
+      if (primary === undefined) return mirror.add(blocked, observed, run, read);
+      const warning = `The cluster of ${primary} has taken over, so this one becomes its standby and denies writes to the mirrored topics`;
+      return mirror.add({ ...blocked, warnings: [...(blocked.warnings ?? []), warning] }, observed, run, read, true);
     },
     planStart,
     planReplacement: (decision, observed, run) => mirror.addHostFiles(decision, observed, run, () => reader.read(observed, run)),

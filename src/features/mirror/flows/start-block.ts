@@ -53,7 +53,7 @@ export function planStartBlock({ stopped, peer, peerCluster }: ReadPair): StartB
   if (isUnlinkedStandby(record)) return { ...NO_BLOCK, step: { kind: 'block-before-start', record, patterns: [] } };
   if (typeof peer !== 'string' || record.role !== 'primary') return NO_BLOCK;
   // A lost standby must not keep the primary from starting.
-  const unknown = `${record.peer.name} cannot be read (${peer}), so ${stopped.name} starts as the primary`;
+  const unknown = `${record.peer.name} cannot be read (${peer}), so ${stopped.name} starts as the primary unless its brokers learn of a takeover`;
   return { ...NO_BLOCK, warnings: [`${unknown}. If ${record.peer.name} has taken over, keep producers away from ${stopped.name}`] };
 }
 

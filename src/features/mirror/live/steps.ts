@@ -7,6 +7,7 @@ import type { MirrorStep, TopicStart } from '../model/state.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import { aclsWithout, copyingAcls, copyingAclsIn, denialsOf, planWriteBlock } from '../model/acls.js';
 import { resetHeadroom, topicsWithHeadroom, withoutHeadroom } from '../model/configs.js';
+import { fenceAclsIn, formatPeerConfig } from '../model/fence.js';
 import { headerMarkOf, mirrorInternalTopics, topicsIn, withCopyIds } from '../model/connectors.js';
 import { CHECKPOINTS_CONNECTOR, CHECKPOINTS_TOPIC, MIRROR_CONNECTORS, MIRROR_TOPICS, RECORDS_CONNECTOR } from '../model/names.js';
 import { connectorOffsetFor, readPositions, withLastRecords, type MirrorStart } from '../model/positions.js';
@@ -53,6 +54,7 @@ export async function applyMirrorStep(step: MirrorStep, member: PairMember, peer
     case 'commit':
       return member.commit({ name: step.group, ...(step.type && { type: step.type }) }, step.offsets);
     case 'clean':
+      await liftFence(member);
       await member.changeAcls([], (await member.acls()).filter(isMirrorAcl));
       await member.changeTopics(MIRROR_TOPICS, [], []);
       return member.removeCredentials();
@@ -62,6 +64,7 @@ export async function applyMirrorStep(step: MirrorStep, member: PairMember, peer
 async function installCredentials(member: PairMember, peer: PairMember, isRotation: boolean): Promise<void> {
   const password = (isRotation ? null : (await member.credentials()).password) ?? randomBytes(24).toString('base64url');
   await member.installCredentials(password);
+  await member.installPeerConfig(formatPeerConfig((await peer.observe(() => false)).clientListener, password));
   await peer.setPassword(password);
   // A task reads its credentials only when it starts.
   for (const { name, state } of await member.connect.connectors())
@@ -76,11 +79,14 @@ export async function blockWrites(observed: ObservedMember, topics: readonly str
   await member.changeAcls(denialsOf(denied), []);
 }
 
+const liftFence = async (member: PairMember): Promise<void> => member.changeAcls([], fenceAclsIn(await member.acls()));
+
 /** Ends a failover on the cluster that is the primary afterwards. */
 export async function allowWrites(member: PairMember): Promise<void> {
   const record = recordOf(member);
   const raised = topicsWithHeadroom(record);
   await resetHeadroom(member, raised);
+  await liftFence(member);
   await member.changeAcls([], denialsOf(record.denied));
   await member.save({ ...withoutHeadroom(record, raised), denied: [], phase: null });
 }

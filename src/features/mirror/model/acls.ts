@@ -8,9 +8,9 @@ import { MIRROR_NAME, MIRROR_TOPICS } from './names.js';
 import type { MemberState } from './member.js';
 import { CERTIFICATE_PRINCIPAL_PREFIX, isIssuedByFamsOps } from '../../../model/queries/users.js';
 
-const WILDCARD = 'User:*';
+export const WILDCARD = 'User:*';
 
-const allow = (principal: string, operations: readonly string[], resourceType: string, names: readonly string[]): readonly Acl[] =>
+export const allow = (principal: string, operations: readonly string[], resourceType: string, names: readonly string[]): readonly Acl[] =>
   names.flatMap((resourceName) =>
     operations.map((operation) => ({
       principal,

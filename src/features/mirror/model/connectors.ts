@@ -23,11 +23,20 @@ const MIB = 1 << 20;
 const MAX_INT = 2 ** 31 - 1;
 const PACKAGE = 'org.apache.kafka.connect';
 
+export const peerClientConfig = ({ bootstrapServers, ca }: Listener, password: string): Readonly<Record<string, string>> => ({
+  'bootstrap.servers': bootstrapServers,
+  'security.protocol': 'SASL_SSL',
+  'sasl.mechanism': 'SCRAM-SHA-512',
+  'sasl.jaas.config': `org.apache.kafka.common.security.scram.ScramLoginModule required username="${MIRROR_NAME}" password="${password}";`,
+  'ssl.truststore.type': 'PEM',
+  'ssl.truststore.certificates': ca,
+});
+
 /** @param topics as the primary has them; without any, there are no connectors */
 export function mirrorConfigs(primary: MemberState, standby: MemberState, topics: readonly MirrorTopic[]): readonly ConnectorConfig[] {
   if (topics.length === 0) return [];
   const keystore = `\${keystore:${MIRROR_NAME}}`;
-  const login = `username="${MIRROR_NAME}" password="\${secret:${MIRROR_PASSWORD_FILE}}"`;
+  const source = peerClientConfig(primary.clientListener, `\${secret:${MIRROR_PASSWORD_FILE}}`);
   const common = {
     topics: topics
       .map(({ name }) => name.replaceAll('.', '[.]'))
@@ -40,12 +49,7 @@ export function mirrorConfigs(primary: MemberState, standby: MemberState, topics
     'value.converter': `${PACKAGE}.converters.ByteArrayConverter`,
     'header.converter': `${PACKAGE}.converters.ByteArrayConverter`,
     'source.cluster.alias': SOURCE_ALIAS,
-    'source.cluster.bootstrap.servers': primary.clientListener.bootstrapServers,
-    'source.cluster.security.protocol': 'SASL_SSL',
-    'source.cluster.sasl.mechanism': 'SCRAM-SHA-512',
-    'source.cluster.sasl.jaas.config': `org.apache.kafka.common.security.scram.ScramLoginModule required ${login};`,
-    'source.cluster.ssl.truststore.type': 'PEM',
-    'source.cluster.ssl.truststore.certificates': primary.clientListener.ca,
+    ...Object.fromEntries(Object.entries(source).map(([key, value]) => [`source.cluster.${key}`, value])),
     'target.cluster.alias': TARGET_ALIAS,
     'target.cluster.bootstrap.servers': standby.internalListener.bootstrapServers,
     'target.cluster.security.protocol': 'SSL',

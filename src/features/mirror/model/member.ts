@@ -73,9 +73,12 @@ export interface PairMember {
   /** The peer's password on this cluster's workers. `isComplete`: each has it, and a valid certificate. */
   credentials(): Promise<{ readonly password: string | null; readonly isComplete: boolean }>;
   installCredentials(password: string): Promise<void>;
+  /** Whether each broker's host has this client config for the peer. */
+  hasPeerConfig(text: string): Promise<boolean>;
+  installPeerConfig(text: string): Promise<void>;
   acceptsPassword(password: string): Promise<boolean>;
   setPassword(password: string): Promise<void>;
-  /** Removes the credentials from the workers, and the peer's user with its password. */
+  /** Removes the credentials from the workers and brokers, and the peer's user with its password. */
   removeCredentials(): Promise<void>;
 }
 

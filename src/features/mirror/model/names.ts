@@ -26,6 +26,9 @@ export const MIRROR_PASSWORD_FILE = `${MIRROR_NAME}@password@1`;
 
 export const mirrorRecordPath = (cluster: Cluster, host: Host): string => `${hostDirsOf(cluster, host).conf}/mirror.json`;
 
+/** The client config with which a broker asks the peer; see fence.ts. */
+export const peerConfigPath = (cluster: Cluster, host: Host): string => `${hostDirsOf(cluster, host).conf}/mirror-peer.properties`;
+
 export const comparisonsPath = (cluster: Cluster, host: Host): string => `${hostDirsOf(cluster, host).conf}/mirror-comparisons.json`;
 
 /** The topics of Kafka, fams-ops and MirrorMaker 2. */

@@ -14,6 +14,7 @@ import {
   withoutHeadroom,
 } from '../model/configs.js';
 import { mirrorConfigs, mirrorInternalTopics } from '../model/connectors.js';
+import { formatPeerConfig, takeoverAclsIn } from '../model/fence.js';
 import { MIRROR_NAME, isMirrorConnector } from '../model/names.js';
 import { activeRecordOf, hasCredentials, type PairMember, type ObservedMember, type Pair } from '../model/member.js';
 import type { TopicsPlan } from './topics.js';
@@ -102,9 +103,19 @@ export function dropSteps({ member, topics }: ObservedMember, record: MirrorReco
 }
 
 export async function credentialSteps({ member, connectors }: ObservedMember, peer: ObservedMember): Promise<readonly PlannedStep[]> {
-  const summary = `give the workers a certificate, and the password of a new user ${MIRROR_NAME} on ${peer.member.name}`;
-  return connectors === null || (await hasCredentials(member, peer.member)) ? [] : [{ member, step: { kind: 'credentials' }, summary }];
+  if (connectors === null) return [];
+  const stepFor = (summary: string): readonly PlannedStep[] => [{ member, step: { kind: 'credentials' }, summary }];
+  if (!(await hasCredentials(member, peer.member)))
+    return stepFor(`give the workers a certificate, and the password of a new user ${MIRROR_NAME} on ${peer.member.name}`);
+  const config = formatPeerConfig(peer.clientListener, (await member.credentials()).password ?? '');
+  return (await member.hasPeerConfig(config))
+    ? []
+    : stepFor(`let the brokers ask ${peer.member.name} at their start whether it has taken over`);
 }
+
+/** The standby's go first: without the primary's later claim, an earlier one could fence the primary. */
+const takeoverCleanupSteps = ({ primary, standby }: Pair): readonly PlannedStep[] =>
+  [standby, primary].flatMap(({ member, acls }) => aclSteps(member, [], takeoverAclsIn(acls), 'remove the ACLs of the last takeover'));
 
 /** Both clusters get everything that either role needs, so that a failover needs few steps. */
 async function stepsForBothRoles(
@@ -113,7 +124,7 @@ async function stepsForBothRoles(
   topics: readonly string[],
 ): Promise<readonly PlannedStep[]> {
   const { member, acls } = observed;
-  const [wanted, actual] = [standingAcls(topics), aclsWithout(acls.filter(isMirrorAcl), copyingAclsIn(acls))];
+  const [wanted, actual] = [standingAcls(topics), aclsWithout(acls.filter(isMirrorAcl), [...copyingAclsIn(acls), ...takeoverAclsIn(acls)])];
   return [
     ...aclSteps(
       member,
@@ -142,6 +153,7 @@ export async function copySteps(
   const internal = standby.hasMirrorTopics || starts.length > 0 || names.length === 0 ? [] : mirrorInternalTopics(standby.brokers);
   return [
     ...when(isRunning(primary), primary.member, { kind: 'stop' }, 'delete the mirror connectors, because it is the primary'),
+    ...takeoverCleanupSteps({ primary, standby }),
     ...drop,
     ...(await Promise.all([stepsForBothRoles(primary, standby, names), stepsForBothRoles(standby, primary, names)])).flat(),
     ...when(

@@ -14,9 +14,10 @@ import {
   type FailoverSituation,
 } from './decision.js';
 import { unblockNewPrimary } from './handover.js';
+import { fenceEpochOf } from '../../model/fence.js';
 import { observePair } from '../../plan/plan.js';
 import { currentRecordOf, pairingError, failoverStateOf, type FailoverState } from '../../model/roles.js';
-import { activeRecordOf, type PairMember } from '../../model/member.js';
+import { activeRecordOf, type ObservedMember, type PairMember } from '../../model/member.js';
 import { decideTakeover, takeOver } from './takeover.js';
 import { decideHandover } from './planned.js';
 
@@ -52,9 +53,15 @@ export async function decideFailover(
     blockedMs: null,
     problems: [],
   };
-  const peerRecord = pair.peer === null ? null : currentRecordOf(pair.peer, member);
+  const peerRecord = pair.peer === null ? recordBehindFence(pair.own, record) : currentRecordOf(pair.peer, member);
   const state = failoverStateOf(record, peerRecord);
   return DECISIONS[state][mode]({ pair, record, peerRecord, state, plan, request });
+}
+
+/** What the brokers have learned of a peer that cannot be read now. */
+function recordBehindFence({ acls }: ObservedMember, own: MirrorRecord): MirrorRecord | null {
+  const epoch = fenceEpochOf(acls);
+  return epoch === null ? null : { ...own, role: 'primary', epoch };
 }
 
 type Decider = (situation: FailoverSituation) => FailoverDecision | Promise<FailoverDecision>;
@@ -87,8 +94,8 @@ const DECISIONS: Readonly<Record<FailoverState, Readonly<Record<FailoverMode, De
 };
 
 /** There is nothing to do. The result repeats that of the failover that made this cluster the primary. */
-function reportPrimary({ pair: { peer }, record, plan }: FailoverSituation): FailoverDecision {
-  const isSplit = peer !== null && activeRecordOf(peer)?.role === 'primary';
+function reportPrimary({ pair: { peer, observed }, record, plan }: FailoverSituation): FailoverDecision {
+  const isSplit = peer !== null && activeRecordOf(peer)?.role === 'primary' && fenceEpochOf(observed?.acls ?? []) === null;
   const problems = isSplit ? [`${plan.standby} still accepts writes. Run "fams-ops provision" to block them.`] : [];
   return { plan: { ...plan, groups: record.groups ?? [], problems }, run: null, changesPeer: false };
 }

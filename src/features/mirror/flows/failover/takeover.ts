@@ -19,6 +19,7 @@ import {
   type FailoverSituation,
 } from './decision.js';
 import { unblockNewPrimary } from './handover.js';
+import { claimAcls } from '../../model/fence.js';
 import { checkpointedGroups, groupsOn } from '../../model/groups.js';
 import { RECORDS_CONNECTOR } from '../../model/names.js';
 import { topicFilterOf } from '../../model/selection.js';
@@ -168,6 +169,7 @@ export async function takeOver(member: PairMember, record: MirrorRecord, epoch: 
   if (record.phase !== 'opening')
     await step(`Stopping the mirror on ${member.name}`, async () => {
       await amendRecord(member, { role: 'primary', epoch, phase: 'takeover', groups: [] });
+      await member.changeAcls(claimAcls(epoch), []);
       await fenceMirror(member);
       const observed = await observeMember(member, topicFilterOf(member));
       if (observed.connectors === null && !context.allow.includes('split-brain'))

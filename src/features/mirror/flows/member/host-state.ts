@@ -6,6 +6,7 @@ import { certificatesIn, isoDate, verifyCertificate } from '../../../../certific
 import { KAFKA_COMPONENT, instancesOf, placedInstancesOf, quorumMembersOf } from '../../../../model/queries/instances.js';
 import { AppError } from '../../../../errors/app-error.js';
 import { loadRemoteScript } from '../../../../hosts/session/scripts.js';
+import { requireScriptSuccess } from '../../../../hosts/session/scripts.js';
 import { mtlsClientConfig } from '../../../../kafka/index.js';
 import type { Host, HostName } from '../../../../model/cluster.js';
 import { mostFrequent } from '../../../../util/collections.js';
@@ -15,7 +16,7 @@ import type { LiveCluster } from '../../../../model/live.js';
 import type { ResolvedCluster } from '../../../../model/resolved.js';
 import { baseDirOf, hostDirsOf } from '../../../../service-files/paths.js';
 import type { FlowOptions } from '../../../../run/options.js';
-import { MIRROR_NAME, comparisonsPath, MIRROR_PASSWORD_FILE, mirrorRecordPath } from '../../model/names.js';
+import { MIRROR_NAME, comparisonsPath, MIRROR_PASSWORD_FILE, mirrorRecordPath, peerConfigPath } from '../../model/names.js';
 import { CONNECT, secretsDirOf } from '../../../connect/model/names.js';
 import type { ConnectAdmin } from '../../../connect/model/admin.js';
 import { formatComparisons, formatMirrorRecord, parseComparisons, parseMirrorRecord } from '../../model/record.js';
@@ -35,6 +36,7 @@ export interface MemberContext {
 type HostContext = Pick<MemberContext, 'resolved' | 'facts'> & { readonly live: Pick<LiveCluster, 'session'> };
 type RecordStore = Pick<PairMember, 'record' | 'isRecordComplete' | 'save'>;
 type ComparisonStore = Pick<PairMember, 'comparisons' | 'saveComparisons'>;
+type PeerConfigStore = Pick<PairMember, 'hasPeerConfig' | 'installPeerConfig'>;
 type CredentialStore = Pick<PairMember, 'credentials' | 'installCredentials' | 'acceptsPassword' | 'setPassword' | 'removeCredentials'>;
 
 const READ_MS = 20_000;
@@ -46,9 +48,10 @@ export const hostStateOf = (
   context: MemberContext,
   users: UserAdmin,
   connect: ConnectAdmin,
-): RecordStore & ComparisonStore & CredentialStore => ({
+): RecordStore & ComparisonStore & PeerConfigStore & CredentialStore => ({
   ...recordStore(name, context),
   ...comparisonStore(context),
+  ...peerConfigStore(context),
   ...credentialStore(context, users, connect),
 });
 
@@ -158,6 +161,29 @@ function workerFilesOf(context: MemberContext) {
     });
 }
 
+const peerConfigFilesOf = (context: MemberContext): readonly { readonly host: Host; readonly path: string }[] =>
+  configuredHosts(context)
+    .filter(({ roles }) => roles.includes(KAFKA_COMPONENT))
+    .map((host) => ({ host, path: peerConfigPath(context.resolved.cluster, host) }));
+
+const executorContextOf = (context: MemberContext, host: Host) => ({
+  session: context.live.session(host.name),
+  base: baseDirOf(context.resolved.cluster, host),
+  bundles: {},
+  cluster: context,
+});
+
+function peerConfigStore(context: MemberContext): PeerConfigStore {
+  const files = peerConfigFilesOf(context);
+  return {
+    hasPeerConfig: async (text) =>
+      (await Promise.all(files.map(({ host, path }) => read(context, host, path)))).every((found) => found.trim() === text.trim()),
+    async installPeerConfig(text) {
+      for (const { host, path } of files) throwIfFailed(await writeFiles(executorContextOf(context, host), [{ path, mode: '600', text }]));
+    },
+  };
+}
+
 function credentialStore(context: MemberContext, users: UserAdmin, connect: ConnectAdmin): CredentialStore {
   const { resolved, facts, live } = context;
   const { trust } = resolved;
@@ -177,7 +203,7 @@ function credentialStore(context: MemberContext, users: UserAdmin, connect: Conn
     },
     async installCredentials(password) {
       for (const { host, certificate, passwordPath } of workers) {
-        const onHost = { session: live.session(host.name), base: baseDirOf(resolved.cluster, host), bundles: {}, cluster: context };
+        const onHost = executorContextOf(context, host);
         throwIfFailed(await writeCertificate(certificate, onHost));
         throwIfFailed(await writeFiles(onHost, [{ path: passwordPath, mode: '600', text: password }]));
       }
@@ -200,6 +226,11 @@ function credentialStore(context: MemberContext, users: UserAdmin, connect: Conn
     async removeCredentials() {
       await users.remove(MIRROR_NAME);
       for (const { host } of workers) await connect.removeFiles(host.name, [MIRROR_PASSWORD_FILE], MIRROR_NAME);
+      for (const { host, path } of peerConfigFilesOf(context)) {
+        const session = live.session(host.name);
+        const result = await session.run(loadRemoteScript('connector-remove'), [path], { deadlineMs: READ_MS });
+        requireScriptSuccess(session, result, `remove ${path}`);
+      }
     },
   };
 }
