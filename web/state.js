@@ -69,7 +69,8 @@ export class State {
    */
   #sentence(seen, isFresh, ageMs) {
     if (seen === undefined) return this.#words.first;
-    return isFresh ? this.#words.state[seen.status] : this.#words.old(this.#format.span(ageMs));
+    if (!isFresh) return this.#words.old(this.#format.span(ageMs));
+    return this.#words.state(seen.status, seen.headline);
   }
 
   /**

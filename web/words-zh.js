@@ -9,12 +9,10 @@ export const chinese = {
   live: '实时',
   ago: (age) => `${age}前`,
   cut: '与 fams-ops 的连接已断开。以下数据已过期。',
-  state: {
-    ok: '集群运行正常。',
-    warn: '集群处于降级状态。',
-    crit: '集群对部分客户端不可用，或再发生一次故障就会导致服务中断或数据丢失。',
-    unknown: '集群健康状态未知。',
-  },
+  state: (status, headline) =>
+    status === 'ok'
+      ? '集群运行正常。'
+      : `${{ warn: '集群处于降级状态', crit: '集群存在严重问题', unknown: '集群健康状态未知' }[status]}：${headline}`,
   first: '正在检查集群…',
   old: (age) => `集群健康状态未知：上次检查在 ${age}前。`,
   word: { ok: '正常', warn: '警告', crit: '严重', unknown: '未知' },

@@ -18,13 +18,8 @@ const english = {
   /** @type {(age: string) => string} */
   ago: (age) => `${age} ago`,
   cut: 'Disconnected from fams-ops. The data below is stale.',
-  /** @type {Record<DisplayStatus, string>} */
-  state: {
-    ok: 'The cluster is healthy.',
-    warn: 'The cluster is degraded.',
-    crit: 'The cluster is partly unavailable, or one failure away from an outage or data loss.',
-    unknown: 'The health of the cluster is unknown.',
-  },
+  /** @type {(status: DisplayStatus, headline: string) => string} */
+  state: (_status, headline) => headline.charAt(0).toUpperCase() + headline.slice(1),
   first: 'Checking the cluster…',
   /** @type {(age: string) => string} */
   old: (age) => `The health of the cluster is unknown: the last check was ${age} ago.`,

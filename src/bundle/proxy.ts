@@ -8,7 +8,7 @@ export async function createProxyDispatcher(): Promise<Dispatcher> {
 }
 
 /** Empty if there is no proxy. The scheme is optional, as for curl. The error omits the value, which may contain a password. */
-function proxyUrlIn(variable: string): string {
+export function proxyUrlIn(variable: string): string {
   const name = variable in process.env ? variable : variable.toUpperCase();
   const value = process.env[name] ?? '';
   const url = value === '' || value.includes('://') ? value : `http://${value}`;

@@ -10,7 +10,7 @@ import { formatFailedRunMetrics, prometheusText } from '../views/prometheus.js';
 import { createTerminalScreen } from '../views/terminal/screen.js';
 import { printResult } from '../views/terminal/terminal.js';
 import { replaceFile } from '../util/replace-file.js';
-import { verdictText } from '../views/verdict.js';
+import { verifyText } from '../views/verdict.js';
 import { createVerifyWatchRenderer } from '../views/watch.js';
 import { BaseCommand, toReportedError, example, type CommandInput } from '../cli/base-command.js';
 import { commaSeparated, nonDefaultInventoryPath, withDefaultFlagValue } from '../cli/flags.js';
@@ -74,6 +74,7 @@ export default class Verify extends BaseCommand<typeof Verify, VerifyResult | He
     }),
   };
 
+  private clusterName = '';
   private showAll = false;
   private explaining = false;
   private inventory: string | null = null;
@@ -135,11 +136,12 @@ export default class Verify extends BaseCommand<typeof Verify, VerifyResult | He
   protected override readonly resultIsErrors = true;
 
   protected override print(outcome: Outcome<VerifyResult | HealthCheckCatalog>, quiet: boolean): void {
+    this.clusterName = outcome.cluster ?? '';
     if (!this.printed) super.print(outcome, quiet);
   }
 
   protected override show(result: VerifyResult | HealthCheckCatalog): string {
-    if ('sentence' in result) return verdictText(result, result.sentence, this.showAll, { inventory: this.inventory });
+    if ('sentence' in result) return verifyText(this.clusterName, result, this.showAll, { inventory: this.inventory });
     return this.explaining ? formatCheckExplanations(result.checks) : formatCheckList(result.checks);
   }
 

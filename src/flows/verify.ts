@@ -3,9 +3,11 @@ import { sshLoginTimeSource } from '../model/checks/check.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Check, HealthVerdict, CheckEvidence } from '../model/check.js';
 import type { Cluster } from '../model/cluster.js';
+import type { Impact } from '../model/impact.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { allChecks, checksMatching, selectChecks, thresholdNamesByCheck, type CheckSelection } from '../verify/select-checks.js';
 import { gatherCheckEvidence } from '../verify/gather.js';
+import { impactOf } from '../verify/impact/impact.js';
 import { evaluateChecks } from '../verify/judge.js';
 import { deferToNewerRelease } from '../verify/newer-release.js';
 import { packageVersion } from '../util/package-files.js';
@@ -19,6 +21,7 @@ import { createReadCache } from '../run/reads.js';
 import { requireHostsInInventory } from '../run/scope.js';
 import { supplyFeatureEvidence } from '../registry/flows.js';
 import { adjustToOldCopy, type OldCopyOptions } from './verify-old-copy.js';
+import { adjustToUnprovisioned } from './verify-unprovisioned.js';
 
 export interface VerifyOptions extends FlowOptions, CheckSelection, OldCopyOptions {
   /** Topic for the console producer and consumer test; null uses the test topic `fams-ops-probe`. */
@@ -26,6 +29,7 @@ export interface VerifyOptions extends FlowOptions, CheckSelection, OldCopyOptio
 }
 
 export type VerifyResult = HealthVerdict & {
+  readonly impact: Impact;
   readonly sentence: string;
   /** ISO 8601, UTC. */
   readonly startedAt: string;
@@ -69,7 +73,8 @@ export async function loadClusterForChecks(options: VerifyOptions): Promise<Clus
 
 export function toVerifyOutcome(startTime: Date, { name }: Cluster, health: ClusterHealth): VerifyOutcome {
   const { verdict, sentence, exitCode, evidence, resolved } = health;
-  const result = { ...verdict, sentence, startedAt: startTime.toISOString(), ms: Date.now() - startTime.getTime() };
+  const impact = impactOf(verdict.checks, health);
+  const result = { ...verdict, impact, sentence, startedAt: startTime.toISOString(), ms: Date.now() - startTime.getTime() };
   return { cluster: name, ok: exitCode === 0, exitCode, result, evidence, resolved };
 }
 
@@ -85,7 +90,7 @@ export async function checkClusterWithCache(
   options: CheckSelection & FlowOptions & OldCopyOptions,
 ): Promise<ClusterHealth> {
   const { checks, skipped } = selectChecks(allChecks, options);
-  const reads = await adjustToOldCopy(observed, options);
+  const reads = await adjustToUnprovisioned(await adjustToOldCopy(observed, options), options);
   const { resolved } = reads;
   await supplyFeatureEvidence(reads, checks, options);
   const gathered = await gatherCheckEvidence(checks, reads, options.singlePass);

@@ -24,7 +24,7 @@ export {
   readReplicaBytesByLogDir,
   type ReplicaBytesByLogDir,
 } from './live/replica-sizes.js';
-export { consumerGroupsSource, metadata, registeredNodes, usersAndAclsSource } from './live/sources.js';
+export { brokerMetadataResponses, consumerGroupsSource, metadata, registeredNodes, usersAndAclsSource } from './live/sources.js';
 export { readGroupsWithStalls } from './live/stalls/read.js';
 export { stallRemedy } from './live/stalls/remedy.js';
 export { readLogEnd } from './live/log-end.js';

@@ -3,6 +3,7 @@ import type { ComponentName, HostName } from './cluster.js';
 import type { DeploymentTier } from './component.js';
 import type { PlacedInstance, ResolvedCluster } from './resolved.js';
 import type { HostFacts } from './facts.js';
+import type { ImpactKind, PlannedWork } from './impact.js';
 import type { KafkaAdminFactory } from './kafka-admin.js';
 import type { LiveCluster } from './live.js';
 import type { ReadResult } from './observed.js';
@@ -128,6 +129,9 @@ export interface CheckContext {
   readonly placed: readonly PlacedInstance[];
 }
 
+/** The part of a finding from which its meaning follows. */
+export type FindingOutcome = Pick<CheckReport, 'target' | 'status' | 'value' | 'tier'>;
+
 export interface Check {
   /** Unique among the checks of all phases: `kafka.isr`. */
   readonly id: string;
@@ -151,6 +155,14 @@ export interface Check {
   readonly transient: boolean;
   /** Whether the outage of any service in the check's scope explains its findings, so that they need no remedy of their own. */
   readonly failsInOutage: boolean;
+  /** What a problem means for users, by its status or as a function. Read it with `impactOfFinding`. */
+  readonly impact: Readonly<Partial<Record<CheckStatus, ImpactKind>>> | ((problem: FindingOutcome) => ImpactKind | null);
+  /** Whether a problem shows that its target is down: a host, a service of the storage tier, or all brokers. */
+  readonly showsDown: (problem: FindingOutcome) => boolean;
+  /** The work that makes the check fail for a while, so that the monitor waits longer. `restart` also means any outage of a node. */
+  readonly disturbedBy: readonly PlannedWork[];
+  /** Whether the monitor reports its problems. */
+  readonly alerts: boolean;
   /** Default thresholds by name. The inventory can override them under `verify:`. */
   readonly limits: Readonly<Record<string, number>>;
   /** A paragraph on what the check means and how to fix a failure. */

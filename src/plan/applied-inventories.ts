@@ -29,6 +29,8 @@ export interface InventoryOrigin {
   readonly id: string;
   /** Set if that checkout was stale, so its inventory may have undone the previous one by accident. */
   readonly wasStale?: true;
+  /** Short hashes, separated by spaces; see declarations.ts. Releases before 0.11.0 record none. */
+  readonly declared?: { readonly hosts: string; readonly roles?: string; readonly topics?: string };
   readonly git?: {
     readonly clone: string;
     readonly branch: string | null;
@@ -54,7 +56,8 @@ function isEntry(value: unknown): value is AppliedInventory {
 
 function hasValidOrigin({ origin }: { readonly origin?: unknown }): boolean {
   if (!isObject(origin) || !isString(origin['id'])) return false;
-  const { git } = origin;
+  const { git, declared = { hosts: '' } } = origin;
+  if (!isObject(declared) || !isString(declared['hosts']) || !Object.values(declared).every(isString)) return false;
   if (!isObject(git)) return git === undefined;
   const { clone, branch, commit, isCommitted, earlier = [], parts = '' } = git;
   return (

@@ -2,6 +2,7 @@
 import type { Cluster } from '../model/cluster.js';
 import type { DeploymentTier } from '../model/component.js';
 import type { AppliedInventory, InventoryOrigin } from './applied-inventories.js';
+import { declarationsOf } from './declarations.js';
 import type { InventoryVersion } from './inventory-digest.js';
 
 export interface InventoryCommit {
@@ -177,7 +178,8 @@ export function originOf(
   own: InventoryVersion,
   standing: InventoryStanding['kind'],
 ): InventoryOrigin {
-  if (git === null) return { id };
+  const declared = declarationsOf(tier, own.cluster);
+  if (git === null) return { id, declared };
   const { clone, branch, commits, isShallow } = git;
   const other = commits.findIndex((commit) => commit.version(tier)?.digest !== own.digest);
   const earlier = (other === -1 ? [] : commits.slice(other)).map((commit) => commit.id);
@@ -185,6 +187,7 @@ export function originOf(
   const history = !isShallow && { earlier, ...(parts.length <= MAX_PARTS && { parts: parts.join(' ') }) };
   return {
     id,
+    declared,
     ...(standing === 'stale' && { wasStale: true }),
     git: { clone, branch, commit: commits[0].id, isCommitted: other !== 0, ...history },
   };

@@ -2,6 +2,7 @@
 import type { Check, CheckReport, Finding } from '../model/check.js';
 import { CLUSTER_FINDING_TARGET, findingKey, NO_REMEDY } from '../model/checks/check.js';
 import type { ComponentName, HostName } from '../model/cluster.js';
+import { applicationComponentOf } from '../model/queries/applications.js';
 import { instancesOf, KAFKA_COMPONENT, majorityOf, quorumComponent } from '../model/queries/instances.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { groupBy } from '../util/collections.js';
@@ -25,17 +26,34 @@ export function attributeToCauses(
   const outages = new Outages(problems, resolved);
   const byKey = groupBy(problems, ({ report }) => findingKey(report));
   const roots = new Set(outages.causes());
+  const failing = problems.filter(isStreamingFailure);
   const outageOf = (one: JudgedReport): CheckReport | undefined =>
     isProblem(one) && !roots.has(one.report) ? outages.causeOf(one) : undefined;
   return judged.map((one) => {
     const { causedBy, ...report } = one.report;
-    const named = causedBy && byKey.get(findingKey(causedBy))?.[0];
+    const isUnexplained = isProblem(one) && !roots.has(one.report) && outageOf(one) === undefined;
+    const named = (causedBy && byKey.get(findingKey(causedBy))?.[0]) ?? (isUnexplained ? failingServiceOf(one, failing) : undefined);
     const cause = named === undefined ? outageOf(one) : (outageOf(named) ?? named.report);
     if (cause === undefined) return report;
     // The remedy of host.ssh can replace a host, which is offered only once.
     const { fix, commands } = cause.id === hostSsh.id ? NO_REMEDY : cause;
     return { ...report, fix, commands, causedBy: { id: cause.id, target: cause.target } };
   });
+}
+
+/** A finding of a streaming service's own check, or one that says that the service was stopped. */
+const isStreamingFailure = (one: JudgedReport): boolean =>
+  one.report.tier === 'streaming' &&
+  one.report.causedBy === undefined &&
+  (one.check.of === 'hosts' ? isServiceDown(one) : one.check.transient);
+
+/** The crashes that host.service counts, and the lag of an application's group, follow from the finding of that service. */
+function failingServiceOf({ check, report: { target } }: JudgedReport, failing: readonly JudgedReport[]): JudgedReport | undefined {
+  if (check.id === hostService.id)
+    return failing.find(({ report }) => report.target === target && (report.status === 'crit' || report.value === 'starting'));
+  if (check.subject !== 'applications' || !target.includes('/')) return undefined;
+  const component = applicationComponentOf(target.slice(0, target.lastIndexOf('/')));
+  return failing.find(({ report }) => report.target.endsWith(`/${component}`));
 }
 
 const isProblem = ({ report: { status } }: JudgedReport): boolean => status !== 'ok' && status !== 'skip';

@@ -64,7 +64,7 @@ function describeCriticalState(checks: readonly CheckReport[]): string {
   const hasFailedLogin = checks.some(({ id, status }) => id === hostSsh.id && status === 'crit');
   return hasFailedLogin && checks.every(({ status }) => status !== 'ok')
     ? 'The cluster could not be checked over SSH, and may be down'
-    : 'The cluster is partly unavailable, or one failure away from an outage or data loss';
+    : 'The cluster is unhealthy';
 }
 
 /** 0: healthy; 1: critical; 3: degraded or partly unknown; 4: no host is reachable. */

@@ -2,6 +2,7 @@
 import { abbreviateRootCause, findingKey } from '../model/checks/check.js';
 import type { CheckReport, CheckStatus } from '../model/check.js';
 import { withoutWord } from '../model/plan/similar-notes.js';
+import { isInternalTopicName } from '../model/queries/topics.js';
 import { groupBy } from '../util/collections.js';
 import { formatList, pluralize } from '../util/text.js';
 
@@ -82,7 +83,7 @@ function foldSimilarRows(rows: readonly Row[]): readonly Row[] {
 }
 
 /** Whether the target is an internal topic of Kafka or fams-ops. Only a few targets are listed, so user topics go first. */
-const isInternal = ({ id, target }: CheckReport): boolean => id.startsWith('kafka.') && /^(?:__|fams-ops-)/.test(target);
+const isInternal = ({ id, target }: CheckReport): boolean => id.startsWith('kafka.') && isInternalTopicName(target);
 
 /** Findings are duplicates if one check gives the same message for two targets, or two checks give one target the same `unknown`. */
 function duplicateKeysOf({ status, id, target, message, causedBy, fix }: CheckReport): readonly string[] {

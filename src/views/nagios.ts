@@ -25,7 +25,8 @@ const MAX_LINE = 250;
 export function toNagiosOutput(outcome: VerifyOutcome): NagiosOutput {
   const { result, exitCode } = outcome;
   const code = exitCode === EXIT_UNREACHABLE ? CODES.crit : CODES[result.status];
-  const sentence = exitCode === EXIT_UNREACHABLE ? 'All hosts are unreachable.' : result.sentence;
+  const summary = result.status === 'ok' ? result.sentence : result.impact.headline;
+  const sentence = exitCode === EXIT_UNREACHABLE ? 'All hosts are unreachable.' : summary;
   const problems = result.checks.filter(({ status }) => status !== 'ok' && status !== 'skip');
   const lines = problems.slice(0, MAX_FINDINGS).map(({ status, id, target, message }) => sanitize(`${status} ${id} ${target}: ${message}`));
   const more = problems.length > lines.length ? [`and ${problems.length - lines.length} more`] : [];

@@ -1,5 +1,6 @@
 // Formats a verdict: the problems with their remedies, a summary sentence, and the next command.
 import { quoteShellArg } from '../errors/shell-quote.js';
+import type { VerifyResult } from '../flows/verify.js';
 import { CHECK_NOT_SELECTED_MESSAGE, firstSafeStep } from '../model/checks/check.js';
 import { remedyText, withInventory } from '../model/checks/remedy-text.js';
 import type { CheckReport, CheckStatus, HealthVerdict } from '../model/check.js';
@@ -50,6 +51,15 @@ export function verdictText(verdict: HealthVerdict, sentence: string, showAll: b
     wrapWithHangingIndent('', `${paint(verdict.status, sentence)} ${countsText(selected(verdict.checks))}`, columns),
     ...(next === null ? [] : [`Next: ${next}`]),
   ].join('\n');
+}
+
+/** The output of `verify`: the impact, then the findings. A healthy cluster needs only the verdict. */
+export function verifyText(cluster: string, result: VerifyResult, showAll: boolean, options: VerdictOptions = {}): string {
+  const { status, impact, sentence } = result;
+  const text = verdictText(result, sentence, showAll, options);
+  if (status === 'ok') return text;
+  const headline = paint(impact.isUrgent ? 'crit' : status, `${cluster}: ${impact.headline}`);
+  return `${wrapWithHangingIndent('', headline, options.columns ?? stdoutWidth())}\n${text}`;
 }
 
 function byRemedy(shown: readonly MergedFinding[]): readonly (readonly MergedFinding[])[] {

@@ -1,6 +1,6 @@
 import type { WatchResult } from '../flows/watch.js';
 import { truncateToWidth, formatTable } from './terminal/table.js';
-import { verdictText } from './verdict.js';
+import { verifyText } from './verdict.js';
 import { wrapWithHangingIndent } from './terminal/wrap.js';
 
 interface WatchView {
@@ -24,7 +24,7 @@ export function createVerifyWatchRenderer(view: WatchView): (cluster: string, po
   return (cluster, poll, { columns, rows }) => {
     if (poll.changes.length > 0) changed = changesText(poll, columns);
     const head = `${cluster}  ${clock(poll)}  poll ${poll.look}, ${(poll.ms / 1000).toFixed(1)} s, every ${intervalS} s  (Ctrl-C to exit)`;
-    const text = verdictText(poll, poll.sentence, showAll, { columns, inventory });
+    const text = verifyText(cluster, poll, showAll, { columns, inventory });
     return truncate([truncateToWidth(head, columns), '', text, ...(changed === '' ? [] : ['', changed])].join('\n').split('\n'), rows).join(
       '\n',
     );

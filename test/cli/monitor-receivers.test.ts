@@ -10,7 +10,7 @@ import { CA_EXTENSIONS, CertificateMaker } from '../support/fixtures/certificate
 import { notificationsIn, startMailpit, startNtfy } from '../support/monitor/servers.js';
 import { CLI_PATH, CliSandbox } from './cli-process.js';
 
-const TITLE = '[fams-ops] CRITICAL shop: 订单 (kafka.lag)';
+const TITLE = '[fams-ops] CRITICAL shop: the cluster is healthy. Cause: 订单 (kafka.lag)';
 const TEXT = '找不到价格 <b>"price"</b>';
 const REMEDY = 'Run "fams-ops start".';
 const PASSWORD = 'p@ss/w#rd';
@@ -24,7 +24,7 @@ function messageOf(texts: readonly string[]): Message {
     ownProblem({ cluster: 'shop', severity: 'critical', check: 'kafka.lag', target: '订单', message, remedy: REMEDY }),
   );
   const notice = { event: 'alert', id: 'one', severity: 'critical', since: 0, resolvedAt: null, problems } as const;
-  return { cluster: 'shop', machine: 'ops', remaining: [], notices: [notice] };
+  return { cluster: 'shop', machine: 'ops', headlines: { shop: 'the cluster is healthy.' }, remaining: [], notices: [notice] };
 }
 
 describe.skipIf(!condaForgeAvailable().ok)('real receivers', () => {

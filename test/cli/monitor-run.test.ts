@@ -26,7 +26,7 @@ const start = (): CliProcess => sandbox.start(['monitor', 'run', '-i', 'fams.yam
 const titlesAt = (name: string): readonly string[] =>
   server.requests
     .filter(({ url }) => url === `/${name}-token`)
-    .map(({ body }) => /\] (\w+) .*?\((.*?)\)/.exec(body)?.slice(1).join(' ') ?? '');
+    .map(({ body }) => /\] (\w+) .*?\((\w+\.\w+)\)/.exec(body)?.slice(1).join(' ') ?? '');
 
 beforeAll(async () => {
   const origin = await server.start();
@@ -78,7 +78,7 @@ it('sends nothing from a child process whose loop was killed, because the next s
   const step: Step = {
     kind: 'message',
     receiver: { type: 'webhook', urlEnv: 'STEADY' },
-    message: { cluster: 'shop', machine: 'orphan', notices: [], remaining: [] },
+    message: { cluster: 'shop', machine: 'orphan', notices: [], headlines: {}, remaining: [] },
   };
   const { signal } = await execa(process.execPath, [CLI_PATH, 'monitor', 'run', '--json', '-i', 'fams.yaml', '--step'], {
     cwd: sandbox.dir,

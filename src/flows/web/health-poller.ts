@@ -8,6 +8,7 @@ import type { DiskFacts, FactsByHost, HostFacts } from '../../model/facts.js';
 import type { ConsumerGroup } from '../../model/observed.js';
 import type { PlacedInstance, ResolvedCluster, ObservedCluster } from '../../model/resolved.js';
 import { diffCheckReports } from '../../verify/changes.js';
+import { impactOf } from '../../verify/impact/impact.js';
 import { allChecks, selectChecks } from '../../verify/select-checks.js';
 import { healthVerdictOf } from '../../verify/verdict.js';
 import type { SshConnectionPool } from '../../run/connection-pool.js';
@@ -55,6 +56,7 @@ export class HealthPoller {
     this.last = {
       ...featureHealthOf(result),
       verdict: now,
+      impact: impactOf(now.checks, result),
       since: firstSeenTimes(now.checks, this.last, Date.now()),
       components: result.resolved.components,
       hosts: hostsOf(this.cluster, result.resolved, hostFacts),

@@ -2,6 +2,7 @@
 import type { HostName, ComponentName } from '../../model/cluster.js';
 import type { DiskFacts, ServiceFacts } from '../../model/facts.js';
 import type { ClusterHistory } from '../../model/history.js';
+import type { Impact } from '../../model/impact.js';
 import type { HealthVerdict } from '../../model/check.js';
 import type { TopicsOverview } from './topics.js';
 import type { GroupSummary } from '../groups/summary.js';
@@ -34,6 +35,7 @@ export const EMPTY_DASHBOARD_SECTION: DashboardSectionState<never> = { seen: nul
 /** The cluster health verdict, with the hosts and services that it covers. */
 export interface HealthOverview extends FeatureHealth {
   readonly verdict: HealthVerdict;
+  readonly impact: Impact;
   /** Time when each problem first appeared, in epoch ms, by `findingKey`. Omits problems already present on the first poll. */
   readonly since: ReadonlyMap<string, number>;
   /** In start order. */

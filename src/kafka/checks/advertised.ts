@@ -9,6 +9,7 @@ export const kafkaAdvertised = check({
   title: 'Advertised listeners are reachable from this machine',
   needs: { operatorReach: listenerReachabilitySource },
   of: 'kafka',
+  impact: { warn: 'unreachable-from-here' },
   explain:
     'Clients connect to the address that each broker advertises. Unlike the other checks, which go through SSH, this check connects ' +
     'directly from this machine to each client listener (on Kafka 4: port 9093, 9092 or both, depending on "access:"). If a ' +

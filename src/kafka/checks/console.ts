@@ -8,6 +8,7 @@ export const kafkaConsole = check({
   of: 'kafka',
   slow: true,
   failsInOutage: true,
+  impact: { crit: 'test-writes-fail' },
   explain:
     'The Kafka console producer sends one record with acks=-1 from one host, and the console consumer on another host reads the topic ' +
     'from the beginning until it receives that record. The record goes to the probe topic, which no application reads. Use --topic to ' +

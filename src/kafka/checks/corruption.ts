@@ -52,6 +52,7 @@ export const kafkaCorruption = check({
   needs: { metadata, logs: damageLogSource, corruption: corruptionSource, comparison: replicaComparisonSource },
   of: 'kafka',
   needsExtraReads: true,
+  impact: { crit: 'records-unreadable', warn: 'data-at-risk' },
   explain:
     'A replica with a bad block stays in the ISR, and consumers stop at it. Reads the replicas wherever a broker has logged a failed ' +
     'fetch or a consumer group has stalled, and checks the CRCs. Damage that nobody has tried to read is not found. A corrupt replica ' +

@@ -16,6 +16,8 @@ export const kafkaIsr = check({
   needs: { metadata },
   of: 'kafka',
   transient: true,
+  disturbedBy: ['restart', 'reassignment'],
+  impact: { crit: 'data-at-risk', unknown: 'clients-unknown' },
   explain:
     'Every replica of every partition must be in the ISR. An out-of-sync replica is a warning. It is critical when only one of ' +
     'several replicas is left, or when the ISR is smaller than the effective min.insync.replicas: writes with acks=all are then ' +

@@ -21,6 +21,7 @@ export const kafkaLag = check({
   of: 'kafka',
   subject: 'applications',
   limits: { warnRecords: 100_000, stalledSeconds: DEFAULT_STALLED_SECONDS },
+  impact: { crit: 'records-missed', warn: 'group-behind' },
   explain:
     'Compares the committed offset of each partition with its end offset, wherever the group stores its offsets. It is a warning when ' +
     'a partition has unread records but no assigned consumer, or when the lag of a group in one topic exceeds warnRecords. ' +

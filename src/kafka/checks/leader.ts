@@ -28,6 +28,10 @@ export const kafkaLeader = check({
   needs: { metadata },
   of: 'kafka',
   transient: true,
+  disturbedBy: ['restart'],
+  impact: { crit: 'writes-fail', unknown: 'clients-unknown' },
+  // If all brokers hang, none is left to report the others as gone.
+  showsDown: ({ target, status }) => target === CLUSTER_FINDING_TARGET && status === 'unknown',
   explain:
     'Every partition must have a leader, and that leader must be a registered broker. A partition without one cannot be written or ' +
     'read, which is critical. It gets a new leader when a broker from its ISR comes back. After a crash of all its replicas, ' +

@@ -14,6 +14,8 @@ export const kafkaMetadata = check({
   needs: { reach: sshLoginTimeSource, brokerAnswers: brokerMetadataResponses, metadata, later: endOfRunMetadataSource },
   of: 'kafka',
   transient: true,
+  disturbedBy: ['restart'],
+  impact: { crit: 'broker-unusable' },
   explain:
     'Sends a Metadata request to each broker, because clients rely on that response alone. The response must list every registered ' +
     'broker at its inventory address, and its partition leaders must match the cluster metadata. A wrong address is critical, and so ' +

@@ -10,6 +10,7 @@ export const kafkaPending = check({
   needs: { metadata },
   of: 'kafka',
   transient: true,
+  disturbedBy: ['reassignment'],
   explain:
     'Reports operations that the controller has not finished: partition reassignments, preferred leader elections and topic ' +
     'deletions. They complete automatically while all brokers are up. An operation that stays pending is waiting for a broker; a ' +

@@ -13,6 +13,7 @@ export const kafkaPreferred = check({
   needs: { facts, metadata },
   of: 'kafka',
   limits: { warnPercent: 30, settleMinutes: 15 },
+  disturbedBy: ['reassignment'],
   explain:
     'The first replica of a partition is its preferred leader, and the load is balanced when the preferred replicas lead. A restart ' +
     'moves leadership to other replicas, and the controller moves it back every 300 s. This check therefore warns only when more than ' +

@@ -14,6 +14,7 @@ export const kafkaRacks = check({
   title: 'The cluster can tolerate the loss of a rack',
   needs: { metadata },
   of: KAFKA_COMPONENT,
+  disturbedBy: ['reassignment'],
   explain:
     'Compares the replica assignments and the members of the metadata quorum with the racks in the inventory. Warns if losing one rack ' +
     'would leave a partition with fewer replicas than min.insync.replicas, or the quorum without a majority, and says whether ' +

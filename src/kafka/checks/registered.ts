@@ -4,6 +4,7 @@ import {
   attributeToHostOutage,
   CLUSTER_FINDING_TARGET,
   crit,
+  isMissingNode,
   ok,
   restartRemedy,
   warn,
@@ -20,6 +21,13 @@ export const kafkaRegistered = check({
   needs: { metadata },
   of: 'kafka',
   transient: true,
+  disturbedBy: ['restart'],
+  impact: ({ target, status, value }) => {
+    if (status !== 'crit') return null;
+    if (target !== CLUSTER_FINDING_TARGET) return 'broker-unusable';
+    return value === 0 ? 'kafka-down' : 'clients-unknown';
+  },
+  showsDown: isMissingNode,
   explain:
     'A running broker registers its id and advertised address in the cluster metadata. A broker that is not registered is a warning ' +
     '(kafka.leader and kafka.isr show the impact). A different address, or a broker that is not in the inventory, is critical, ' +

@@ -15,6 +15,7 @@ export const kafkaReplication = check({
   title: 'Topics have enough replicas',
   needs: { metadata },
   of: 'kafka',
+  disturbedBy: ['reassignment'],
   explain:
     'Checks the replication factor of topics that are not in the inventory. A topic with a single replica is lost if its broker is ' +
     "lost. Kafka's internal topics, such as __consumer_offsets, should have three replicas, or one per broker in a smaller cluster. " +

@@ -23,6 +23,8 @@ export const kafkaRoundTrip = check({
   transient: true,
   limits: { warnMs: 2000 },
   failsInOutage: true,
+  disturbedBy: ['restart'],
+  impact: { crit: 'test-writes-fail', unknown: 'clients-unknown' },
   explain:
     'Produces one record with acks=-1 to each partition of the probe topic and fetches it back, using the Kafka protocol. The topic ' +
     'has one partition per broker, so each broker leads one. A failure is critical, because clients of that leader are affected too. ' +

@@ -13,6 +13,7 @@ export const kafkaSteady = check({
   transient: true,
   needsExtraReads: true,
   failsInOutage: true,
+  disturbedBy: ['restart'],
   explain:
     'Reads the cluster metadata at the start and at the end of the run. If the controller, a leader or an ISR changed in between, the ' +
     'cluster is unstable: a broker is restarting, a session expired, or a replica cannot keep up. That is a warning, except for a preferred ' +

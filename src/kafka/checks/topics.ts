@@ -26,10 +26,12 @@ export const kafkaTopics = check({
   title: 'Topics match the inventory',
   needs: { metadata },
   of: 'kafka',
+  disturbedBy: ['provision', 'reassignment'],
+  impact: ({ status, value }) => (status === 'crit' && typeof value !== 'number' ? 'topic-missing' : null),
   explain:
     'Every topic in the inventory must exist with the declared partition count, replication factor and configs. A missing topic or a ' +
-    'different partition count is critical, because keys then map to different partitions. A different replication factor or config ' +
-    'is a warning, and so is a topic whose restore has not finished, unless it ran with --staging.',
+    'different partition count is critical, because keys then map to different partitions. If no provision has applied that entry ' +
+    'yet, it is only a warning. A different replication factor or config is a warning, and so is a topic whose restore has not finished, unless it ran with --staging.',
   judge: ({ metadata }, resolved) => {
     const { topics } = resolved.cluster;
     const problems = [
@@ -77,15 +79,21 @@ function judgeTopic(topic: Topic, { topics, deleting }: ClusterMetadata, resolve
         { topics: topic },
       ),
     ];
+  const { unprovisioned } = resolved;
+  if (state === undefined && unprovisioned?.newTopics.has(name) === true)
+    return [warn(name, null, 'is not provisioned yet', PROVISION_FIX)];
   if (state === undefined)
     return [asDrift(severe(name, null, 'does not exist', topic.internal ? PROVISION_FIX : missingFix(name)), { topics: topic })];
   const partitions = state.partitions.length;
   const mismatch = `has ${pluralize(partitions, 'partition')}, but the inventory declares ${topic.partitions}`;
+  const severeSize = unprovisioned?.resizedTopics.has(name) === true ? warn : severe;
   if (hasExtraPartitions(topic, state))
     return [
-      asDrift(severe(name, partitions, mismatch, 'Kafka cannot reduce the number of partitions. Update the inventory.'), { topics: topic }),
+      asDrift(severeSize(name, partitions, mismatch, 'Kafka cannot reduce the number of partitions. Update the inventory.'), {
+        topics: topic,
+      }),
     ];
-  if (partitions < topic.partitions) return [asDrift(severe(name, partitions, mismatch, PROVISION_FIX), { topics: topic })];
+  if (partitions < topic.partitions) return [asDrift(severeSize(name, partitions, mismatch, PROVISION_FIX), { topics: topic })];
   return judgeConfigs(topic, state, resolved);
 }
 

@@ -22,6 +22,7 @@ export const kafkaTruncation = check({
   of: 'kafka',
   needsExtraReads: true,
   limits: { acceptedUntil: 0 },
+  impact: { warn: 'records-lost' },
   explain:
     'After a power failure of all brokers or an unclean leader election, the new leader can lack committed records. The followers ' +
     `then truncate their logs to match, and the partition looks healthy. That is a warning for ${REPORTED_DAYS} days, unless it ` +

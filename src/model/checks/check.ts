@@ -2,6 +2,7 @@
 import type {
   Check,
   Finding,
+  FindingOutcome,
   CheckContext,
   CheckReport,
   ClusterEvidenceSource,
@@ -12,6 +13,7 @@ import type {
   EvidenceReadContext,
 } from '../check.js';
 import type { HostName, ComponentName } from '../cluster.js';
+import type { ImpactKind } from '../impact.js';
 import type { PlacedInstance, ResolvedCluster } from '../resolved.js';
 import type { ReadResult } from '../observed.js';
 import { conditional, NO_REMEDY, ops, remedy, toRemedy } from './remedy.js';
@@ -33,7 +35,8 @@ export type CheckInputs<N extends Needs> = {
 interface Definition<N extends Needs, L extends Check['limits']>
   extends
     Pick<Check, 'id' | 'title' | 'explain'>,
-    Partial<Pick<Check, 'phase' | 'of' | 'subject' | 'dependsOn' | 'slow' | 'needsExtraReads' | 'transient' | 'failsInOutage'>> {
+    Partial<Pick<Check, 'phase' | 'of' | 'subject' | 'dependsOn' | 'slow' | 'needsExtraReads' | 'transient' | 'failsInOutage'>>,
+    Partial<Pick<Check, 'impact' | 'showsDown' | 'disturbedBy' | 'alerts'>> {
   /** The data sources that the check reads, under the names by which `judge` receives them. */
   readonly needs: N;
   readonly limits?: L;
@@ -52,6 +55,10 @@ export function check<const N extends Needs, L extends Check['limits']>({ needs,
     needsExtraReads: false,
     transient: false,
     failsInOutage: false,
+    impact: {},
+    showsDown: () => false,
+    disturbedBy: [],
+    alerts: true,
     ...definition,
     needs: Object.values(needs),
     judge: (context) => {
@@ -94,6 +101,12 @@ export const CLUSTER_FINDING_TARGET = 'cluster';
 export const CHECK_NOT_SELECTED_MESSAGE = 'not selected';
 
 export const findingKey = ({ id, target }: Pick<CheckReport, 'id' | 'target'>): string => `${id} ${target}`;
+
+export const impactOfFinding = ({ impact }: Pick<Check, 'impact'>, problem: FindingOutcome): ImpactKind | null =>
+  typeof impact === 'function' ? impact(problem) : (impact[problem.status] ?? null);
+
+/** For a check that warns of each node that has left the cluster. A node that hangs still has its process. */
+export const isMissingNode = ({ target, status }: FindingOutcome): boolean => status === 'warn' && target.includes('/');
 
 const findingWith =
   (status: Finding['status']) =>

@@ -59,6 +59,9 @@ export const cleanupPolicies = (policy: string): readonly string[] => policy.spl
 
 export const isCompacted = (config: Topic['config']): boolean => cleanupPolicies(config['cleanup.policy'] ?? '').includes('compact');
 
+/** A topic of Kafka or of fams-ops, which messages name after those of the users. */
+export const isInternalTopicName = (name: string): boolean => /^(?:__|fams-ops-)/.test(name);
+
 /** Kafka Streams purges such a topic as soon as it has processed the records. A foreign-key join has two, numbered unless it is named. */
 export const isRepartitionTopic = (name: string): boolean =>
   /-(?:repartition|subscription-(?:registration|response)(?:-\d+)?-topic)$/i.test(name);

@@ -25,6 +25,7 @@ export const hostFiles = check({
   id: 'host.files',
   title: 'No data file is damaged',
   needs: { facts },
+  impact: { crit: 'data-at-risk' },
   explain:
     'A power loss can leave a file empty, truncated or full of NUL bytes. The check is critical for such a file if Kafka or ZooKeeper ' +
     'does not repair it by itself: a checkpoint, partition.metadata, an index, a metadata snapshot or log, or an epoch file. In a ' +

@@ -16,6 +16,8 @@ export const hostIdentity = check({
   id: 'host.identity',
   title: 'Data directories belong to their instances',
   needs: { facts },
+  disturbedBy: ['provision'],
+  impact: { crit: 'data-at-risk' },
   explain:
     'A service starts with whatever data it finds, even that of another instance, so fams-ops keeps an identity file (fams-ops.json) ' +
     'in each data directory. The check is critical if that file is missing (the disk may not be mounted), is unreadable or belongs to ' +

@@ -7,6 +7,7 @@ export const hostInventory = check({
   id: 'host.inventory',
   title: 'This copy of the inventory is not an old one',
   needs: { facts },
+  alerts: false,
   explain:
     'Warns if somebody has applied a newer inventory, or launched newer code of an application. The other checks then skip the ' +
     'differences from this copy, and judge the applications that the hosts have. A host that the copy lacks is seen only through Kafka. ' +

@@ -25,6 +25,7 @@ export const hostPorts = check({
   title: 'Service ports have no conflicts',
   needs: { facts },
   transient: true,
+  disturbedBy: ['restart'],
   explain:
     "Checks that each port that the inventory assigns to a component is free or used by that component's process. Critical if another " +
     'process uses the port: the service cannot start or has moved to another port, and clients reach the wrong process. Warns if a ' +

@@ -1,11 +1,26 @@
 import { usesRetiredCa } from '../../kafka/index.js';
 import { KAFKA_COMPONENT, placedInstancesOf, flatMapWithFacts } from '../../model/queries/instances.js';
-import { CLUSTER_FINDING_TARGET, crit, ok, warn, remedy, ops, conditional, on, changes, check, facts } from '../../model/checks/check.js';
+import {
+  asRootCause,
+  CLUSTER_FINDING_TARGET,
+  crit,
+  ok,
+  warn,
+  remedy,
+  ops,
+  conditional,
+  on,
+  changes,
+  check,
+  facts,
+} from '../../model/checks/check.js';
 import { isApplication } from '../../model/queries/applications.js';
-import { pluralize } from '../../util/text.js';
+import type { Unprovisioned } from '../../model/unprovisioned.js';
+import { formatList, pluralize } from '../../util/text.js';
 import { allDamagedFiles, failureCauseOf, isListening } from '../../plan/repair/damage.js';
 import { deployCommandOf } from '../../registry/specs.js';
-import type { Finding, Remedy } from '../../model/check.js';
+import type { Finding, FindingOutcome, Remedy } from '../../model/check.js';
+import type { ImpactKind } from '../../model/impact.js';
 import type { FactsByHost, HostFacts, ServiceFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { repairRemedy } from './files.js';
@@ -21,6 +36,9 @@ export const hostService = check({
   title: 'Services are running',
   needs: { facts },
   limits: LIMITS,
+  disturbedBy: ['restart'],
+  impact: impactOfService,
+  showsDown: ({ tier, status, value }) => tier === 'storage' && status !== 'unknown' && value !== 'running' && value !== 'absent',
   explain:
     'Checks that the JVM of each component is running on each of its hosts, is not suspended, and has a supervisor. After a crash, ' +
     'the check warns for steadySeconds after the supervisor restarts the service, or for recentMinutes once it has been restarted ' +
@@ -37,15 +55,32 @@ export const hostService = check({
     const startAll = isDamaged ? repairRemedy(resolved, facts) : startAllRemedy(stopped);
     return [
       ...judgeAllBrokersDown(placed, facts, limits),
+      ...(resolved.unprovisioned?.roles ?? []).map(judgeUnprovisioned),
       ...flatMapWithFacts(placed, facts, (node, host) => {
         const finding = judgeService(node, host, limits);
         if (stopped.length > 1 && stopped.includes(node)) return [{ ...finding, ...startAll }];
+        // Only this check knows that the application needs more memory.
+        if (isApplication(node.instance.component) && ranOutOfHeap(host.services[node.instance.component] ?? {}))
+          return [asRootCause([finding.target], finding)];
         if (finding.status === 'ok' || !retired.includes(node)) return [finding];
         return [{ ...finding, ...remedy`Run ${ops[deployCommandOf(node.instance.component)]}.` }];
       }),
     ];
   },
 });
+
+function judgeUnprovisioned({ host, components }: Unprovisioned['roles'][number]): Finding {
+  const command = components.some((component) => deployCommandOf(component) === 'provision') ? ops.provision : ops.launch;
+  return warn(host, 'absent', `has new roles that are not provisioned yet: ${formatList(components)}`, remedy`Run ${command}.`);
+}
+
+function impactOfService({ target, status, tier, value }: FindingOutcome): ImpactKind | null {
+  if (status === 'unknown') return null;
+  if (target === CLUSTER_FINDING_TARGET) return 'kafka-down';
+  if (!isApplication(target.split('/')[1] ?? '')) return tier === 'streaming' && value === 'stopped' ? 'service-stopped' : null;
+  if (value === 'stopped' || value === 'absent') return `application-${value}`;
+  return status === 'crit' ? 'application-down' : 'application-unstable';
+}
 
 const isStoppedKafkaService = ({ instance: { host, component } }: PlacedInstance, facts: FactsByHost): boolean =>
   deployCommandOf(component) === 'provision' && facts.get(host.name)?.services[component]?.state === 'stopped';
@@ -80,7 +115,8 @@ function isBrokerDown(placed: PlacedInstance, host: HostFacts, limits: typeof LI
   );
 }
 
-const ranOutOfHeap = ({ lastExit = '' }: ServiceFacts): boolean => /OutOfMemoryError: (Java heap space|GC overhead)/.test(lastExit);
+const ranOutOfHeap = ({ lastExit = '' }: Pick<ServiceFacts, 'lastExit'>): boolean =>
+  /OutOfMemoryError: (Java heap space|GC overhead)/.test(lastExit);
 
 const heapRemedy = ({ instance: { component, settings } }: PlacedInstance): Remedy =>
   remedy`Raise the ${isApplication(component) ? 'memory' : 'heap'} of ${component} in the inventory (it is ${settings.heap}), then run ${conditional(ops[deployCommandOf(component)])}.`;

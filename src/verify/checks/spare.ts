@@ -26,6 +26,7 @@ export const hostSpare = check({
   of: [...componentSpecs.filter(({ formsQuorum }) => formsQuorum).map(({ name }) => name), KAFKA_COMPONENT],
   transient: true,
   failsInOutage: true,
+  impact: { warn: 'no-spare' },
   explain:
     'Computes how many hosts can fail at the same time, in the worst case, while all clients are still served. This depends on the ' +
     'current in-sync replicas, on min.insync.replicas and on the majority of the metadata quorum. Topics that are configured without ' +

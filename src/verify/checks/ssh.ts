@@ -6,6 +6,8 @@ export const hostSsh = check({
   title: 'Hosts are reachable',
   phase: 'any',
   needs: { reach: sshLoginTimeSource },
+  disturbedBy: ['restart'],
+  showsDown: () => true,
   explain:
     'Connects and logs in to each host in the inventory. An unreachable host is a warning, and the service checks report the impact. ' +
     'Critical if no host is reachable, because the state of the cluster is then unknown.',

@@ -52,6 +52,8 @@ export interface FindingGroupView {
 
 export interface HealthView {
   readonly status: DisplayStatus;
+  /** See `Impact.headline`. */
+  readonly headline: string;
   readonly counts: Readonly<Record<DisplayStatus, number>>;
   /** Problems, grouped by remedy, worst first. */
   readonly faults: readonly FindingGroupView[];

@@ -79,7 +79,7 @@ export function createDashboardStateMapper({
   });
 }
 
-export function toHealthView({ verdict, since, hosts }: HealthOverview, inventory: string | null): HealthView {
+export function toHealthView({ verdict, impact, since, hosts }: HealthOverview, inventory: string | null): HealthView {
   const { status, checks } = verdict;
   const countOf = (wanted: CheckStatus): number => checks.filter((report) => report.status === wanted).length;
   const context = { inventory, since, hosts: new Set(hosts.map(({ name }) => name)) };
@@ -87,6 +87,7 @@ export function toHealthView({ verdict, since, hosts }: HealthOverview, inventor
   const notes = groupFindingsByRemedy(checks.filter((report) => report.status === 'ok' && report.fix !== ''));
   return {
     status,
+    headline: sanitizeDisplayText(impact.headline),
     counts: { ok: countOf('ok'), warn: countOf('warn'), crit: countOf('crit'), unknown: countOf('unknown') },
     faults: faults.slice(0, MAX_FAULTS).map((fault) => toFaultView(fault, context)),
     more: Math.max(0, faults.length - MAX_FAULTS),

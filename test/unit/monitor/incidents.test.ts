@@ -6,10 +6,13 @@ import { ops, remedy } from '../../../src/model/checks/remedy.js';
 import type { HostFacts } from '../../../src/model/facts.js';
 import { advance, noticesFor, withAccepted } from '../../../src/features/monitor/model/incidents.js';
 import { isGapDelivered } from '../../../src/features/monitor/model/jobs.js';
-import { problemsOf } from '../../../src/features/monitor/model/problems.js';
+import { problemsOf as problemsOfVerification, type Verification } from '../../../src/features/monitor/model/problems.js';
 import { observationsOf, peerAfter } from '../../../src/features/monitor/model/round.js';
 import { receiverNameOf, type MonitorSettings } from '../../../src/features/monitor/model/settings.js';
-import { EMPTY_STATE, stateSchema, type MonitorState, type Notice } from '../../../src/features/monitor/model/state.js';
+import { EMPTY_STATE, isUrgent, stateSchema, type MonitorState, type Notice } from '../../../src/features/monitor/model/state.js';
+import { check } from '../../../src/model/checks/check.js';
+import { isUrgentImpact } from '../../../src/verify/impact/wording.js';
+import { allChecks } from '../../../src/verify/select-checks.js';
 import { freshHost, runningService } from '../../support/fixtures/facts.js';
 
 const ROUND_MS = 30_000;
@@ -34,7 +37,7 @@ const report = (id: string, target: string, status: CheckReport['status'], cause
   message: '',
   fix: `fix ${id}`,
   commands: [],
-  tier: 'storage',
+  tier: target.includes('/app-') ? 'streaming' : 'storage',
   ms: 0,
   ...(cause && { causedBy: cause }),
 });
@@ -44,7 +47,23 @@ const brokerDown = (host: string, round: number, cause = report('host.service', 
   report('kafka.isr', `orders/${round % 3}`, 'crit', cause),
 ];
 
+const PLACES = ['a', 'b', 'a/kafka', 'b/kafka', 'a/connect', 'a/app-x'];
+const OWN_CHECKS = ['monitor.backup', 'monitor.backup-gap'].map((id) => check({ id, title: '', explain: '', needs: {}, judge: () => [] }));
+
+const problemsOf = (given: Pick<Verification, 'cluster' | 'reports' | 'facts' | 'command'> & Partial<Verification>) =>
+  problemsOfVerification({
+    checks: [...allChecks, ...OWN_CHECKS],
+    places: PLACES,
+    impactOf: (reports) => ({ headline: '', isUrgent: reports.some(({ status }) => status === 'crit') }),
+    isUrgentImpact,
+    ...given,
+  });
+
 interface Situation {
+  readonly places?: readonly string[];
+  readonly ignored?: readonly string[];
+  /** The monitor reaches no receiver. */
+  readonly isCutOff?: boolean;
   readonly reports?: readonly CheckReport[];
   readonly facts?: readonly HostFacts[];
   readonly command?: string;
@@ -65,10 +84,23 @@ class Simulation {
     return (this.inboxes[0] ?? []).flatMap((notice) => (notice.at > start ? [{ ...notice, at: notice.at - start }] : []));
   }
 
-  private round({ reports = [], facts = [], command, isSilenced = false, isBlind = false }: Situation): void {
+  private round(situation: Situation): void {
+    const {
+      reports = [],
+      facts = [],
+      places = PLACES,
+      ignored = [],
+      command,
+      isSilenced = false,
+      isBlind = false,
+      isCutOff = false,
+    } = situation;
     const now = (this.now += ROUND_MS);
     const result = {
-      ...problemsOf({ cluster: 'shop', reports, facts, command: command ?? null }),
+      ...problemsOf({ cluster: 'shop', reports, facts, places, command: command ?? null }),
+      places: [...places],
+      ignored: [...ignored],
+      unreachable: [],
       version: '',
       cluster: 'shop',
       settings: null,
@@ -78,11 +110,11 @@ class Simulation {
     };
     const checks = isBlind
       ? { results: [], failed: [{ cluster: 'shop', inventory: 'fams.yaml', error: { code: '', message: '', remedy: '' } }] }
-      : { results: [result], failed: [] };
+      : { results: [result], failed: [], isCutOff };
     const round = { now, elapsedMs: ROUND_MS, durationMs: 5000, isSilenced, ...observationsOf(this.state, checks, [], now) };
     this.state = { ...this.state, ...advance(this.state, round, SETTINGS) };
     for (const [i, name] of SETTINGS.receivers.map(receiverNameOf).entries()) {
-      const notices = isSilenced || (i === 1 && this.isFlakyDown()) ? [] : noticesFor(name, this.state, now, SETTINGS.remindMs);
+      const notices = isSilenced || isCutOff || (i === 1 && this.isFlakyDown()) ? [] : noticesFor(name, this.state, now, SETTINGS.remindMs);
       this.inboxes[i]?.push(...notices.map((notice) => ({ ...notice, at: now })));
       this.state = { ...this.state, incidents: withAccepted(this.state.incidents, name, notices, now) };
     }
@@ -219,6 +251,86 @@ it('resolves a fault while an unrelated one of the same message lasts', () => {
   ]);
 });
 
+it('tells of its own lost network instead of blaming the hosts', () => {
+  const lost = ['a', 'b'].map((host) => report('host.ssh', host, 'crit'));
+  const notices = new Simulation().run(30, (round) => (round < 10 ? { reports: lost, isCutOff: true } : {}));
+  expect(notices).toMatchObject([
+    { event: 'resolved', since: 25_000, resolvedAt: 11 * ROUND_MS, problems: [{ check: 'monitor.network' }] },
+  ]);
+});
+
+it('sends no held alert for a fault that has ended meanwhile', () => {
+  const monitor = new Simulation();
+  monitor.isFlakyDown = () => monitor.now <= 10 * ROUND_MS;
+  monitor.run(20, (round) => ({ reports: round < 10 ? brokerDown('a', round) : [] }));
+  expect(monitor.inboxes.map(eventsOf)).toEqual([['alert', 'resolved'], ['resolved']]);
+});
+
+it('gives the times of the fault, and resolves it at once, after an earlier blip', () => {
+  const notices = new Simulation().run(40, (round) => ({
+    reports: round === 0 || (round >= 8 && round < 16) ? brokerDown('a', round) : [],
+  }));
+  const since = 9 * ROUND_MS - 5000;
+  expect(notices).toMatchObject([
+    { event: 'alert', since },
+    { event: 'resolved', since, resolvedAt: 17 * ROUND_MS, at: 18 * ROUND_MS },
+  ]);
+});
+
+it.each<readonly [string, CheckReport, Situation, readonly string[]]>([
+  ['is skipped', report('application.state', 'a/app-x', 'crit'), { reports: [report('application.state', 'cluster', 'skip')] }, []],
+  ['is skipped for its target', report('kafka.topics', 'orders', 'crit'), { reports: [report('kafka.topics', 'orders', 'skip')] }, []],
+  ['lacks a host', report('kafka.corruption', 'orders/0', 'crit'), { reports: [report('kafka.corruption', 'b/kafka', 'unknown')] }, []],
+  [
+    'is in monitor.skip',
+    report('host.disk', 'a', 'crit'),
+    { reports: [report('host.disk', 'cluster', 'skip')], ignored: ['host.disk'] },
+    [],
+  ],
+  [
+    'has lost its application',
+    report('application.state', 'a/app-x', 'crit'),
+    { reports: [report('application.state', 'cluster', 'skip')], places: ['a', 'a/app-y'] },
+    ['resolved'],
+  ],
+  [
+    'has lost its role',
+    report('connect.tasks', 'connector x', 'crit'),
+    { reports: [report('connect.tasks', 'cluster', 'skip')], places: ['a', 'a/kafka'] },
+    ['resolved'],
+  ],
+])('an incident whose check %s', (_, fault, later, events) => {
+  const monitor = new Simulation();
+  expect([monitor.run(6, () => ({ reports: [fault] })), monitor.run(10, () => later)].map(eventsOf)).toEqual([['alert'], events]);
+});
+
+it('sends an incident again once it has an impact', () => {
+  const host = report('host.ssh', 'a', 'warn');
+  const notices = new Simulation().run(30, (round) => ({ reports: round === 8 || round > 12 ? brokerDown('a', round, host) : [host] }));
+  expect(notices.map((notice) => [notice.at / ROUND_MS, notice.event, isUrgent(notice)])).toEqual([
+    [4, 'alert', false],
+    [16, 'alert', true],
+  ]);
+});
+
+it("sums up the consequences by check, with a user's topic as the example", () => {
+  const host = report('host.ssh', 'a', 'warn');
+  const partitions = ['__consumer_offsets/0', '__consumer_offsets/1', 'orders/0'].map((name) => report('kafka.isr', name, 'warn', host));
+  expect(problemsOf({ cluster: 'shop', reports: [host, ...partitions], facts: [], command: null }).problems).toMatchObject([
+    { consequences: [{ check: 'kafka.isr', target: 'orders/0', count: 3 }], moreConsequences: 2 },
+  ]);
+});
+
+it('goes on with the open incident in a state file of 0.10.0', () => {
+  const monitor = new Simulation();
+  monitor.run(6, (round) => ({ reports: brokerDown('a', round) }));
+  const added = ['scope', 'isUrgent', 'isInHeadline', 'count', 'unbrokenMs', 'urgentMs', 'clearedAt', 'endedAt'];
+  monitor.state = stateSchema.parse(
+    JSON.parse(JSON.stringify(monitor.state, (key, value: unknown) => (added.includes(key) ? undefined : value))),
+  );
+  expect(eventsOf(monitor.run(10, (round) => ({ reports: round < 5 ? brokerDown('a', round) : [] })))).toEqual(['resolved']);
+});
+
 it('sends each new remedy of a failing backup once', () => {
   const notices = new Simulation().run(30, (round) => ({
     reports: [{ ...report('monitor.backup', 'b', 'crit'), fix: round % 10 < 5 ? 'mount' : 'prune' }],
@@ -236,6 +348,11 @@ it('reports what outlasts a silence, or a restart that hangs', () => {
 it('keeps a peer that is the primary while either cluster is lost or rebuilt', () => {
   const peer = { name: 'west', inventory: 'west.yaml', isPrimary: true };
   const rebuilt = {
+    headline: '',
+    partial: [],
+    ignored: [],
+    places: [],
+    unreachable: [],
     problems: [],
     masked: [],
     unknown: [],

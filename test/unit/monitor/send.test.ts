@@ -1,7 +1,9 @@
 // Each chat against a mock of its documented API.
 import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
 import fc from 'fast-check';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { send, sendHeartbeat } from '../../../src/features/monitor/live/send.js';
 import { fitMessage } from '../../../src/features/monitor/model/message.js';
 import type { Receiver } from '../../../src/features/monitor/model/settings.js';
@@ -20,6 +22,7 @@ afterAll(() => server.stop());
 const messageOf = (texts: readonly string[]): Message => ({
   cluster: 'shop',
   machine: 'ops',
+  headlines: {},
   remaining: [],
   notices: texts.map((message, i) => ({
     event: 'alert',
@@ -85,6 +88,34 @@ it('signs for DingTalk and Feishu as OpenSSL does', async () => {
   expect(sign).toBe(hmac(`${seconds}\nsesame`, ''));
 });
 
+it("gives ntfy's top priority only to an alert with an impact", async () => {
+  server.answer = () => [200, '{"event":"message"}'];
+  const message = messageOf(['down']);
+  for (const isUrgent of [true, false]) {
+    const notices = message.notices.map((notice) => ({ ...notice, problems: notice.problems.map((one) => ({ ...one, isUrgent })) }));
+    await send({ type: 'ntfy', urlEnv: 'URL' }, { ...message, notices }, { URL: `${origin}/topic` });
+    expect(JSON.parse(server.requests.at(-1)?.body ?? '')).toMatchObject({ priority: isUrgent ? 5 : 4 });
+  }
+});
+
+it("greets a mail server with the sender's domain", async () => {
+  let greeting = '';
+  const relay = createServer((socket) => {
+    socket.once('data', (line) => {
+      greeting = String(line).trim();
+      socket.end('421 closing\r\n');
+    });
+    socket.write('220 relay\r\n');
+  });
+  await once(relay.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void relay.close());
+  const address = relay.address();
+  const env = { URL: `smtp://127.0.0.1:${typeof address === 'object' ? (address?.port ?? 0) : 0}` };
+  const receiver = { type: 'mail', urlEnv: 'URL', to: 'ops@example.com', from: 'kafka@shop.example' } as const;
+  await expect(send(receiver, messageOf(['down']), env)).rejects.toThrow('421');
+  expect(greeting).toBe('EHLO shop.example');
+});
+
 it('gives up on a server that hangs', async () => {
   server.answer = () => null;
   await expect(post({ type: 'webhook' }, '', 100)).rejects.toThrow('no answer within');
@@ -107,12 +138,30 @@ it('fits any incidents into a chat, and leaves the others to the next message', 
 
 it("posts the manual's JSON to a webhook", async () => {
   const cause = { check: 'host.ssh', target: '192.168.1.3', message: 'is unreachable', remedy: 'Check that the host is up.' };
-  const consequences = [{ check: 'kafka.isr', target: 'orders/0', message: '2 of 3 replicas are in sync' }];
-  const problems = [{ ...ownProblem({ cluster: 'shop', severity: 'critical', ...cause }), consequences, moreConsequences: 5 }];
+  const consequences = [{ check: 'kafka.isr', target: 'orders/0', message: '2 of 3 replicas are in sync', count: 6 }];
+  const problems = [
+    {
+      ...ownProblem({ cluster: 'shop', severity: 'critical', ...cause }),
+      consequences,
+      moreConsequences: 5,
+      isUrgent: false,
+      isInHeadline: true,
+    },
+  ];
   const since = Date.parse('2027-01-03T02:14Z');
   const notice = { event: 'alert', id: 'critical-1798942530000-0', severity: 'critical', since, resolvedAt: null, problems } as const;
   server.answer = () => [200, ''];
-  await send({ type: 'webhook', urlEnv: 'URL' }, { cluster: 'shop', machine: 'ops-1', remaining: [], notices: [notice] }, { URL: origin });
+  await send(
+    { type: 'webhook', urlEnv: 'URL' },
+    {
+      cluster: 'shop',
+      machine: 'ops-1',
+      headlines: { shop: 'clients are not affected, but one more failure stops writes. 192.168.1.3 is down.' },
+      remaining: [],
+      notices: [notice],
+    },
+    { URL: origin },
+  );
   const body = server.requests.at(-1)?.body.replace(/"text":"[^"]*Remedy[^"]*"/, '"text":"The whole message"');
   expect(JSON.parse(body ?? '')).toEqual(JSON.parse(manualBlocks('alerts.md', 'json').join('')));
 });

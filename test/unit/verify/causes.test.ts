@@ -5,6 +5,7 @@ import type { Check, CheckReport } from '../../../src/model/check.js';
 import { asRootCause, check, crit, findingKey } from '../../../src/model/checks/check.js';
 import type { ComponentName } from '../../../src/model/cluster.js';
 import type { ServiceFacts } from '../../../src/model/facts.js';
+import { attributeToCauses } from '../../../src/verify/causes.js';
 import { allChecks } from '../../../src/verify/select-checks.js';
 import { problemsInVerdict } from '../../../src/verify/tier.js';
 import { healthVerdictOf } from '../../../src/verify/verdict.js';
@@ -12,7 +13,7 @@ import { prometheusText } from '../../../src/views/prometheus.js';
 import { verdictText } from '../../../src/views/verdict.js';
 import { failedRead, healthy, judge, metadataOf, read, withHost, withoutHost, withPartition } from '../../support/fixtures/evidence.js';
 import type { Answers } from '../../support/fixtures/evidence.js';
-import { outcomeOf, resolved } from '../views/verify-outcomes.js';
+import { outcomeOf, report, resolved } from '../views/verify-outcomes.js';
 
 const HOSTS = ['n1', 'n2', 'n3'];
 const REFUSED = failedRead('connection refused');
@@ -139,6 +140,18 @@ it('names a damaged file before the services that the same power cut has stopped
   const problems = problemsOf(withHost(off, 'facts', 'n2', read({ ...facts.value, scans })));
   expect(problems[0]?.id).toBe('host.files');
   expect(new Set(problems.map(({ fix }) => fix)).size).toBe(1);
+});
+
+it("gives a crashing application one remedy, also for its restarts and its group's lag", () => {
+  const judged = [
+    report('warn', 'host.service', 'n1/app-x', 'crashed', 'Restart it.'),
+    report('warn', 'kafka.lag', 'x/orders', 'has no consumer', 'Start the consumers.'),
+    report('crit', 'application.state', 'n1/app-x', 'keeps crashing', 'Fix it.'),
+  ].flatMap((one) =>
+    allChecks.filter(({ id }) => id === one.id).map((own) => ({ check: own, report: one, explains: [], causedByHosts: [] })),
+  );
+  const reports = attributeToCauses(judged, resolved, () => false);
+  expect([rootsOf(reports), reports.map(({ fix }) => fix)]).toEqual([['application.state n1/app-x'], ['Fix it.', 'Fix it.', 'Fix it.']]);
 });
 
 it('blames a lost quorum for brokers that cannot start', () => {

@@ -1,4 +1,5 @@
 // Verify outcomes for a three-host cluster: healthy, one broker out of sync, one host unreachable, all hosts unreachable.
+import { impactOf } from '../../../src/verify/impact/impact.js';
 import { tierOf } from '../../../src/verify/tier.js';
 import { replaceHostEvidence } from '../../../src/model/checks/evidence.js';
 import { restartRemedy, conditional, destroys, ops, reads, remedy, toRemedy, brokenShellRemedy } from '../../../src/model/checks/check.js';
@@ -41,7 +42,13 @@ export const causedBy = ({ id, target }: Pick<CheckReport, 'id' | 'target'>, rep
 
 export function outcomeOf(reports: readonly CheckReport[], evidence: Answers): VerifyOutcome {
   const found = healthVerdictOf(reports);
-  const result = { ...found, sentence: verdictSummary(found), startedAt: '2026-01-02T03:04:05.678Z', ms: 1234 };
+  const result = {
+    ...found,
+    impact: impactOf(found.checks, { evidence: asEvidence(evidence), resolved }),
+    sentence: verdictSummary(found),
+    startedAt: '2026-01-02T03:04:05.678Z',
+    ms: 1234,
+  };
   const code = verdictExitCode(found, evidence.reach);
   return { cluster: 'fams', ok: code === 0, exitCode: code, result, evidence: asEvidence(evidence), resolved };
 }

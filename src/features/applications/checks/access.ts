@@ -29,6 +29,7 @@ export const applicationAccess = check({
   title: 'Applications can use Kafka',
   of: ANY_APPLICATION,
   needs: { facts, evidence: accessSource },
+  impact: { crit: 'application-denied' },
   explain:
     "Searches the end of the brokers' logs, and of the application's own. It is critical if an application was denied a group, a " +
     'topic or a transactional id that its user lacks, or connects without TLS. It warns if the application connects to an address such as ' +

@@ -17,6 +17,7 @@ export const connectConnectors = check({
   title: 'Connectors match the inventory',
   needs: { state: connectorsSource, files: connectorFilesSource },
   of: CONNECT,
+  disturbedBy: ['failover'],
   explain:
     'Compares the config and the state of each connector with the inventory, and checks that every worker has its secrets. The values ' +
     'of secrets are compared only by "fams-ops plan". A connector that was removed from the inventory is a warning. One that fams-ops ' +

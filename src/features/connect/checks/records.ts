@@ -11,6 +11,8 @@ export const connectRecords = check({
   needs: { state: connectorsSource },
   of: CONNECT,
   limits: REJECTION_LIMITS,
+  disturbedBy: ['failover'],
+  impact: { warn: 'connector-skips' },
   explain:
     'With errors.tolerance: all, a task skips bad records and commits their offsets. A record that reached neither its destination nor ' +
     'the dead letter topic is a warning for droppedSeconds. Dead-lettered records are only counted, unless a task has sent ' +

@@ -12,6 +12,8 @@ export const connectTasks = check({
   of: CONNECT,
   transient: true,
   limits: HEALTH_LIMITS,
+  disturbedBy: ['failover'],
+  impact: { crit: 'connector-failed', warn: 'connector-behind', unknown: 'connector-unknown' },
   explain:
     'Judges each connector by what its tasks commit, because Connect also reports RUNNING when nothing flows. A failed task, and a task on ' +
     'a worker that does not respond, are critical. These are warnings: a task that was restarted repeatedly, until it has committed more ' +

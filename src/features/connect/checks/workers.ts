@@ -9,6 +9,8 @@ export const connectWorkers = check({
   needs: { problems: workerHealthSource },
   of: CONNECT,
   transient: true,
+  disturbedBy: ['restart', 'failover'],
+  impact: { crit: 'connect-down' },
   explain:
     'Asks each Kafka Connect worker whether it has joined its group and can handle requests. The other workers take over the tasks of ' +
     'an unhealthy one, so this is a warning, and critical only if no worker is healthy.',
@@ -27,6 +29,7 @@ export const connectAccess = check({
   title: 'The Connect REST API refuses other clients',
   needs: { accepted: restAccessSource },
   of: CONNECT,
+  disturbedBy: ['failover'],
   explain:
     'Whoever can use the REST API can run code on the workers, so it accepts only certificates from a CA of its own. The check sends ' +
     'one request without a certificate and one with a certificate from the cluster CA. A response to either is critical.',

@@ -89,6 +89,8 @@ export const mirrorLag = check({
   title: 'The standby keeps up with the primary',
   subject: 'applications',
   limits: LIMITS,
+  disturbedBy: [...COMMON.disturbedBy, 'restart'],
+  impact: { crit: 'standby-incomplete', warn: 'standby-behind', unknown: 'standby-unknown' },
   explain:
     'Reports for each topic what --source-lost would lose now: the acknowledged records that are not copied, also behind an open ' +
     'transaction, and the age of the oldest. More than warnRecords or warnSeconds is a warning. A partition that has lag and is not ' +

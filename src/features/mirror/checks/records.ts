@@ -51,6 +51,7 @@ export const mirrorRecords = check({
   id: 'mirror.records',
   title: 'The standby holds what the primary holds',
   subject: 'applications',
+  impact: { crit: 'standby-incomplete' },
   explain:
     'Reads both clusters up to the last copied record: small topics whole, and both ends of each partition of larger ones. A compacted ' +
     'topic is compared by the latest record of each key, a large one only at its newest end. Records that the standby lacks or has twice, and records or keys that were ' +

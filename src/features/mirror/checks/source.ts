@@ -31,7 +31,7 @@ export const mirrorSource = defineClusterDataSource<MirrorStatus | null>({
 });
 
 export const NO_PAIR = [ok(CLUSTER, null, 'the cluster is neither a primary nor a standby')];
-export const COMMON = { needs: { status: mirrorSource }, of: CONNECT } as const;
+export const COMMON = { needs: { status: mirrorSource }, of: CONNECT, disturbedBy: ['peer-restart', 'failover'] } as const;
 export const PROVISION = remedy`Review the changes with ${ops.plan}, then run ${ops.provision}.`;
 
 /** Without a pair that can be compared, mirror.roles has the cause. */

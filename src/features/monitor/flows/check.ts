@@ -8,8 +8,10 @@ import type { Cluster } from '../../../model/cluster.js';
 import { withConnections, type HostConnections } from '../../../run/connections.js';
 import type { FlowOptions } from '../../../run/options.js';
 import { lockHostsOf } from '../../../run/reconcile/locked-run.js';
-import { packageVersion } from '../../../util/package-files.js';
-import { allChecks, selectChecks } from '../../../verify/select-checks.js';
+import { impactOf } from '../../../verify/impact/impact.js';
+import { isUrgentImpact } from '../../../verify/impact/wording.js';
+import { allChecks, checksMatching, selectChecks } from '../../../verify/select-checks.js';
+import { installedBuild } from '../live/build.js';
 import { problemsOf } from '../model/problems.js';
 import type { MonitorSettings } from '../model/settings.js';
 import type { CheckResult } from '../model/state.js';
@@ -44,9 +46,29 @@ export async function checkOnce(skip: readonly string[] | null, options: FlowOpt
     const record = resolved.mirror?.record;
     const isPaired = record?.role === 'primary' || record?.role === 'standby';
     const inventory = isPaired || skip !== null ? cluster.file : undefined;
+    const { hosts } = resolved.cluster;
+    const places = [
+      ...new Set([
+        ...hosts.flatMap(({ name, roles }) => [name, ...roles.map((role) => `${name}/${role}`)]),
+        ...resolved.instances.map(({ host, component }) => `${host.name}/${component}`),
+      ]),
+    ];
     return {
-      ...problemsOf({ cluster: cluster.name, reports: verdict.checks, facts, command, inventory }),
-      version: packageVersion(),
+      ...problemsOf({
+        cluster: cluster.name,
+        checks: allChecks,
+        reports: verdict.checks,
+        facts,
+        places,
+        command,
+        inventory,
+        impactOf: (reports) => impactOf(reports, { evidence, resolved }),
+        isUrgentImpact,
+      }),
+      places,
+      ignored: (settings?.skip ?? []).flatMap((name) => checksMatching(allChecks, name)).map(({ id }) => id),
+      unreachable: hosts.flatMap(({ name }) => (connections.failures.get(name)?.isHostUp === false ? [name] : [])),
+      version: installedBuild(),
       cluster: cluster.name,
       settings,
       isReachable: facts.length > 0,

@@ -2,6 +2,7 @@
 import { hostname } from 'node:os';
 import { AppError, errorReasonOf } from '../../../errors/app-error.js';
 import type { MonitorFiles } from '../live/files.js';
+import { canReach } from '../live/reach.js';
 import { anyResult, CHECK_MS, REQUEST_MS, runStep, type Program, type StepOutcome } from '../live/steps.js';
 import { peerAfter, STATE_FILE, type Checks } from '../model/round.js';
 import { monitorVariablesOf, type MonitorSettings, type Receiver } from '../model/settings.js';
@@ -52,7 +53,7 @@ export class MonitorContext {
 
   send(
     receiver: Receiver,
-    content: Pick<Message, 'notices' | 'remaining'>,
+    content: Pick<Message, 'notices' | 'headlines' | 'remaining'>,
   ): Promise<StepOutcome<{ readonly accepted: readonly string[] }>> {
     const message = { cluster: this.state.cluster, machine: hostname(), ...content };
     // A stop lets the request end. Otherwise the next start would repeat a message that has arrived.
@@ -67,6 +68,14 @@ export class MonitorContext {
 
   sendHeartbeat(variable: string): Promise<StepOutcome<object>> {
     return runStep({ kind: 'heartbeat', variable }, anyResult, { inventory: this.files.inventory, deadlineMs: REQUEST_MS }, this.program);
+  }
+
+  /** The variables of the receivers and the heartbeat whose servers do not answer, and whether those are all of them. */
+  async probeReceivers(): Promise<{ readonly silent: readonly string[]; readonly areAllSilent: boolean }> {
+    const { receivers, heartbeatEnv } = this.state.settings;
+    const variables = [...receivers.map(({ urlEnv }) => urlEnv), ...(heartbeatEnv === null ? [] : [heartbeatEnv])];
+    const answers = await Promise.all(variables.map((name) => canReach(this.program.env[name])));
+    return { silent: variables.filter((_, i) => answers[i] === false), areAllSilent: answers.length > 0 && !answers.includes(true) };
   }
 
   /** Checks the cluster and its peer, and takes over the settings of the inventory. */

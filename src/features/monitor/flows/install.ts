@@ -99,9 +99,12 @@ function requireSuccess(error: StepError | null | undefined, signal: AbortSignal
 
 async function proveChecks(context: MonitorContext, cluster: Cluster, options: FlowOptions): Promise<Checks> {
   const lost = new Set<string>();
+  const failures = new Map<string, AppError>();
   const checkWith = async (one: Cluster): Promise<Checks> => {
     // This login may ask about unknown host keys, which the monitor cannot.
-    await withConnections(one, options, ({ sessions }) => Promise.resolve(sessions.size === 0 && lost.add(one.name)));
+    const login = await withConnections(one, options, (connections) => Promise.resolve(connections));
+    if (login.sessions.size === 0) lost.add(one.name);
+    for (const [host, error] of login.failures) failures.set(host, error);
     Object.assign(
       context.program.env,
       pick(
@@ -120,6 +123,10 @@ async function proveChecks(context: MonitorContext, cluster: Cluster, options: F
   const login = checks.results
     .flatMap(({ problems, cluster: name }) => (hasPrimary && lost.has(name) ? [] : problems))
     .find(({ check }) => check === 'host.ssh');
+  // If this login fails too, its agent is not the difference.
+  const failure = login && failures.get(login.target);
+  if (failure !== undefined)
+    throw new AppError(failure.code, `${failure.message} Nothing was installed.`, { where: failure.where, todo: failure.todo });
   const remedy =
     'The monitor has no SSH agent and no terminal. If "fams-ops verify" can log in, set ssh.identityFile to a key without a passphrase, or set ssh.passphraseEnv.';
   requireSuccess(
@@ -138,7 +145,7 @@ async function proveReceivers(context: MonitorContext): Promise<void> {
   const prove = (what: string, { error }: StepOutcome<unknown>): void =>
     requireSuccess(error && { ...error, message: `${what} has failed: ${error.message}.` }, context.program.signal);
   for (const receiver of receivers)
-    prove(`The test message for ${receiverNameOf(receiver)}`, await context.send(receiver, { notices: [], remaining: [] }));
+    prove(`The test message for ${receiverNameOf(receiver)}`, await context.send(receiver, { notices: [], headlines: {}, remaining: [] }));
   if (heartbeatEnv !== null) prove(`The heartbeat (${heartbeatEnv})`, await context.sendHeartbeat(heartbeatEnv));
 }
 

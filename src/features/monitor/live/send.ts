@@ -1,5 +1,6 @@
 // Sends one message or heartbeat. No error that leaves this file has a secret.
 import { isIP, Socket } from 'node:net';
+import { domainToASCII } from 'node:url';
 import { createProxyDispatcher } from '../../../bundle/proxy.js';
 import { AppError, errorReasonOf } from '../../../errors/app-error.js';
 import { whenAborted } from '../../../util/signals.js';
@@ -8,6 +9,7 @@ import { fitMessage, titleOf } from '../model/message.js';
 import { decodeUrlPart, withoutSecrets } from '../model/secrets.js';
 import type { Receiver } from '../model/settings.js';
 import type { Message, Notice } from '../model/state.js';
+import { hostOf, portOf } from './reach.js';
 
 const SEND_MS = 15_000;
 const MAX_RESPONSE_BYTES = 65_536;
@@ -113,22 +115,24 @@ async function request(
 
 async function sendMail(url: URL, { to = '', from }: Receiver, message: Message, ended: AbortSignal): Promise<readonly Notice[]> {
   const { createTransport } = await import('nodemailer');
-  const host = url.hostname.replace(/^\[(.*)\]$/, '$1');
+  const host = hostOf(url);
   const user = decodeUrlPart(url.username);
   const secure = url.protocol === 'smtps:' || url.port === '465';
   const isLoopback = host === 'localhost' || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'));
+  const sender = { name: 'fams-ops', address: from ?? (user.includes('@') ? user : to) };
   const socket = new Socket();
   whenAborted(ended, () => socket.destroy());
   const transport = createTransport({
     socket,
     host,
-    port: Number(url.port) || (secure ? 465 : user === '' ? 25 : 587),
+    port: portOf(url),
+    // Without a dot in this machine's name, nodemailer greets with [127.0.0.1], which Google's relay refuses.
+    name: domainToASCII(sender.address.split('@').at(-1) ?? ''),
     secure,
     // A local relay usually has a self-signed certificate. A password is never sent in the clear.
     ...(user === '' ? { ignoreTLS: isLoopback } : { requireTLS: true, auth: { user, pass: decodeUrlPart(url.password) } }),
   });
   const { body, notices } = fitMessage(message, ({ length }) => length <= MAX_MAIL_CHARS);
-  const sender = { name: 'fams-ops', address: from ?? (user.includes('@') ? user : to) };
   await transport
     .sendMail({ from: sender, to, subject: titleOf(message), text: body, headers: { 'Auto-Submitted': 'auto-generated' } })
     .catch(explainTlsError);

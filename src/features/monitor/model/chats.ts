@@ -3,7 +3,7 @@ import { createHmac } from 'node:crypto';
 import { isObject, tryParseJson } from '../../../util/json.js';
 import { reportedIncidentOf } from './message.js';
 import type { Receiver } from './settings.js';
-import type { Message } from './state.js';
+import { isUrgent, type Message } from './state.js';
 
 interface Posting {
   readonly message: Message;
@@ -68,8 +68,9 @@ export const CHATS: Readonly<Record<Exclude<Receiver['type'], 'mail'>, Chat>> = 
     payload: ({ message, title, body, url }) => {
       const [, root = '', topic] = /^(.*\/)([^/]+)\/?$/.exec(url.pathname) ?? [];
       url.pathname = root;
-      const isUrgent = message.notices.some(({ event, severity }) => event !== 'resolved' && severity === 'critical');
-      return { topic, title, message: body, priority: isUrgent ? 5 : 3 };
+      const isCritical = message.notices.some(({ event, severity }) => event !== 'resolved' && severity === 'critical');
+      const priority = isCritical ? 4 : 3;
+      return { topic, title, message: body, priority: message.notices.some(isUrgent) ? 5 : priority };
     },
     isAccepted: (response) => fieldOf(response, 'event') === 'message',
   },

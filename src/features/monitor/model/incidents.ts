@@ -1,9 +1,10 @@
 // Decides when problems become an incident, when that is over, and what each receiver is still owed.
 // Invariants: a problem that lasts is in exactly one open incident. An incident is resolved only after rounds that could have seen its
 // problems. A receiver that was owed an incident gets its resolution, and no message is repeated once it has been accepted.
+// An alert is sent only for what the last round has found.
 import { receiverNameOf, type MonitorSettings } from './settings.js';
 import { groupBy } from '../../../util/collections.js';
-import { isAboutAvailability, type Incident, type MonitorState, type Notice, type Problem, type Track } from './state.js';
+import { isUrgent, type Incident, type MonitorState, type Notice, type Problem, type Track } from './state.js';
 
 const MIN_ROUNDS = 2;
 /** A problem that comes back within this time adds to its earlier rounds. */
@@ -21,6 +22,10 @@ export interface Round {
   readonly problems: readonly Problem[];
   /** Whether this round could not have seen the problem. */
   readonly isHidden: (problem: Problem) => boolean;
+  /** Whether its check is now in `monitor.skip`. It is then forgotten, without a resolution. */
+  readonly isIgnored: (problem: Problem) => boolean;
+  /** Such a round says nothing about the problems that are not reported yet either. */
+  readonly isCutOff: boolean;
   readonly isSilenced: boolean;
 }
 
@@ -29,11 +34,15 @@ const keyOf = ({ cluster, subject, severity }: Problem): string => `${cluster} $
 export const isPresent = ({ clearRounds }: Track): boolean => clearRounds === 0;
 
 export function advance(before: Alerts, round: Round, settings: MonitorSettings): Alerts {
-  const observed = { incidents: before.incidents, tracks: observe(before.tracks, round) };
+  const watched = before.tracks.filter(({ problem }) => !round.isIgnored(problem));
+  const observed = {
+    incidents: before.incidents.filter(({ id, resolvedAt }) => resolvedAt !== null || watched.some(({ incident }) => incident === id)),
+    tracks: observe(watched, round, settings),
+  };
   const { tracks, incidents } = resolve(open('warning', open('critical', observed, round, settings), round, settings), round);
   const names = settings.receivers.map(receiverNameOf);
   const addressed = incidents
-    .map((incident) => withNewCause(incident, tracks))
+    .map((incident) => withNews(incident, tracks, settings))
     .map((incident) => {
       const owed = names.filter((name) => name in incident.accepted || (incident.resolvedAt === null && !round.isSilenced));
       return { ...incident, accepted: Object.fromEntries(owed.map((name) => [name, incident.accepted[name] ?? null])) };
@@ -42,7 +51,8 @@ export function advance(before: Alerts, round: Round, settings: MonitorSettings)
   return { tracks, incidents: [...resolved.slice(-MAX_RESOLVED), ...addressed.filter(({ resolvedAt }) => resolvedAt === null)] };
 }
 
-function observe(tracks: readonly Track[], { now, elapsedMs, durationMs, problems: found, isHidden }: Round): Track[] {
+function observe(tracks: readonly Track[], round: Round, { waitMs, everyMs }: MonitorSettings): Track[] {
+  const { now, elapsedMs, durationMs, problems: found, isHidden, isCutOff } = round;
   const known = new Map(tracks.map((track) => [keyOf(track.problem), track]));
   // A critical problem that has become a warning is not over, and is no new one either.
   const isReportedAsCritical = (problem: Problem): boolean =>
@@ -52,7 +62,6 @@ function observe(tracks: readonly Track[], { now, elapsedMs, durationMs, problem
   const seen = problems.map((problem): Track => {
     const earlier = known.get(keyOf(problem));
     const track = earlier ?? {
-      since: now - durationMs,
       rounds: 0,
       excusedMs: 0,
       seenMs: 0,
@@ -62,24 +71,35 @@ function observe(tracks: readonly Track[], { now, elapsedMs, durationMs, problem
       mentionedIn: null,
     };
     const clock = track.excusedMs < problem.excusedMs || track.mentionedIn !== null ? 'excusedMs' : 'seenMs';
-    const longestGapMs = Math.min(MEMORY_MS, Math.max(track.longestGapMs, track.clearMs));
+    const unbroken = earlier !== undefined && isPresent(earlier) ? earlier : undefined;
+    const unbrokenMs = unbroken === undefined ? durationMs : unbroken.unbrokenMs + elapsedMs;
+    // Once it has lasted by itself, it is no longer one that comes and goes.
+    const isSteady = unbrokenMs >= Math.max(Math.min(waitMs[problem.severity], MEMORY_MS), MIN_ROUNDS * everyMs);
+    const longestGapMs = isSteady ? 0 : Math.min(MEMORY_MS, Math.max(track.longestGapMs, track.clearMs));
     return {
       ...track,
       problem,
+      since: unbroken?.since ?? now - durationMs,
+      unbrokenMs,
+      urgentMs: problem.isUrgent && unbroken?.problem.isUrgent === true ? unbroken.urgentMs + elapsedMs : 0,
       rounds: track.rounds + 1,
       [clock]: track[clock] + (earlier ? elapsedMs : durationMs),
       clearRounds: 0,
       clearMs: 0,
+      clearedAt: null,
       longestGapMs,
     };
   });
   const unseen = tracks.flatMap((track) => {
     const { problem, incident } = track;
     if (current.has(keyOf(problem))) return [];
+    if (isCutOff) return track;
     if (incident !== null && (isHidden(problem) || current.has(keyOf({ ...problem, severity: 'critical' }))))
-      return { ...track, clearRounds: 0, clearMs: 0 };
+      return { ...track, clearRounds: 0, clearMs: 0, clearedAt: null };
     const clearMs = track.clearMs + elapsedMs;
-    return incident === null && clearMs > MEMORY_MS ? [] : { ...track, clearRounds: track.clearRounds + 1, clearMs };
+    return incident === null && clearMs > MEMORY_MS
+      ? []
+      : { ...track, clearRounds: track.clearRounds + 1, clearMs, clearedAt: track.clearedAt ?? now };
   });
   return [...seen, ...unseen];
 }
@@ -87,8 +107,8 @@ function observe(tracks: readonly Track[], { now, elapsedMs, durationMs, problem
 const OUTAGE = 'outage';
 
 /** The problems of one family are one incident. Others may share its message, but begin and end by themselves. */
-function familyOf({ problem: { cluster, check, target, subject } }: Track): string {
-  if (isAboutAvailability(check, target) || check.startsWith('mirror.')) return OUTAGE;
+function familyOf({ problem: { cluster, check, target, subject, scope } }: Track): string {
+  if (scope !== 'own') return OUTAGE;
   return `${cluster} ${subject === target ? subject : check}`;
 }
 
@@ -116,21 +136,29 @@ function open(severity: Problem['severity'], { tracks, incidents }: Alerts, { no
     severity,
     since,
     resolvedAt: null,
+    endedAt: 0,
     problems: members.map(({ problem }) => problem),
     accepted: {},
   }));
   return { tracks: tracks.map(assign), incidents: [...incidents, ...added] };
 }
 
-/** A backup that now fails for another reason needs another remedy, so its incident is sent again, once for each. */
-function withNewCause(incident: Incident, tracks: readonly Track[]): Incident {
-  const added = tracks
-    .flatMap((track) => (track.incident === incident.id && track.problem.check === 'monitor.backup' ? [track.problem] : []))
-    .filter(({ remedy }) => !incident.problems.some((known) => known.remedy === remedy));
+/** An incident is sent again if it has become urgent, and once for each new remedy of a failing backup. */
+function withNews(incident: Incident, tracks: readonly Track[], { waitMs }: MonitorSettings): Incident {
+  const hasBecomeUrgent = ({ urgentMs }: Track): boolean =>
+    incident.severity === 'critical' && urgentMs > waitMs.critical / 2 && !incident.problems.some((known) => known.isUrgent);
+  const hasNewRemedy = ({ problem: { check, remedy } }: Track): boolean =>
+    check === 'monitor.backup' && !incident.problems.some((known) => known.remedy === remedy);
+  const added = tracks.flatMap((track) =>
+    track.incident === incident.id && (hasBecomeUrgent(track) || hasNewRemedy(track)) ? [track.problem] : [],
+  );
   if (added.length === 0) return incident;
   return {
     ...incident,
-    problems: [...incident.problems, ...added],
+    problems: [
+      ...incident.problems.filter((known) => known.check === 'monitor.backup' || !added.some(({ subject }) => subject === known.subject)),
+      ...added,
+    ],
     accepted: Object.fromEntries(Object.keys(incident.accepted).map((name) => [name, null])),
   };
 }
@@ -148,9 +176,12 @@ function resolve({ tracks, incidents }: Alerts, { now }: Round): Alerts {
     tracks: left.map((track) =>
       track.mentionedIn === null || stillOpen.has(track.mentionedIn) ? track : { ...track, mentionedIn: null, seenMs: 0 },
     ),
-    incidents: incidents.map((incident) =>
-      stillOpen.has(incident.id) ? incident : { ...incident, resolvedAt: incident.resolvedAt ?? now },
-    ),
+    incidents: incidents.map((incident) => {
+      if (incident.resolvedAt !== null) return incident;
+      const ended = tracks.filter((track) => track.incident === incident.id && isOver(track));
+      const endedAt = Math.max(incident.endedAt, ...ended.map(({ clearedAt }) => clearedAt ?? now));
+      return { ...incident, endedAt, resolvedAt: stillOpen.has(incident.id) ? null : endedAt };
+    }),
   };
 }
 
@@ -169,11 +200,13 @@ export function noticesFor(receiver: string, { tracks, incidents }: Alerts, now:
     .flatMap(({ accepted, ...incident }): readonly Notice[] => {
       if (incident.resolvedAt !== null) return [{ ...incident, event: 'resolved' }];
       const event = accepted[receiver] === null ? 'alert' : 'reminder';
-      return event === 'alert' || (isReminderDue && isOngoing(incident.id))
-        ? [{ ...incident, event, problems: currentProblemsOf(tracks, incident.id) }]
+      return isOngoing(incident.id) && (event === 'alert' || isReminderDue)
+        ? [{ ...incident, event, problems: currentProblemsOf(tracks.filter(isPresent), incident.id) }]
         : [];
     })
-    .toSorted((a, b) => a.event.localeCompare(b.event) || a.severity.localeCompare(b.severity));
+    .toSorted(
+      (a, b) => a.event.localeCompare(b.event) || a.severity.localeCompare(b.severity) || Number(isUrgent(b)) - Number(isUrgent(a)),
+    );
 }
 
 export const withAccepted = (incidents: readonly Incident[], receiver: string, notices: readonly Notice[], now: number): Incident[] =>

@@ -1,7 +1,7 @@
 // The text and the JSON of a message.
 import { groupBy } from '../../../util/collections.js';
 import { escapeInvisibleChars, formatList, pluralize } from '../../../util/text.js';
-import type { Message, Notice, Problem } from './state.js';
+import { isUrgent, type Message, type Notice, type Problem } from './state.js';
 
 interface Detail {
   readonly problems: number;
@@ -20,6 +20,7 @@ const DETAILS: readonly Detail[] = [
   { problems: 1, consequences: 0, chars: 150, remedyChars: 400 },
 ];
 const MAX_NAME_CHARS = 80;
+const MAX_HEADLINE_CHARS = 240;
 
 /** Names and exceptions may quote records, so they cannot begin a line of their own. */
 function oneLine(text: string, max: number): string {
@@ -32,14 +33,32 @@ const timeOf = (ms: number): string => `${new Date(ms).toISOString().slice(0, 16
 const labelOf = ({ event, severity }: Notice): string =>
   event === 'resolved' ? 'RESOLVED' : `${event === 'reminder' ? 'STILL ' : ''}${severity.toUpperCase()}`;
 
-const nameOf = ({ check, target }: Problem['consequences'][number]): string => `${oneLine(target, MAX_NAME_CHARS)} (${check})`;
+const nameOf = ({ check, target }: Pick<Problem, 'check' | 'target'>): string => `${oneLine(target, MAX_NAME_CHARS)} (${check})`;
 
-/** Every title has `fams-ops`, for a bot that requires a keyword. */
-export function titleOf({ cluster, notices: [first] }: Pick<Message, 'cluster' | 'notices'>): string {
+type Consequence = Problem['consequences'][number];
+
+const countOf = ({ target }: Consequence, count: number, more = ''): string =>
+  pluralize(count, `${more}${/\/\d+$/.test(target) ? 'partition' : 'finding'}`);
+
+function consequenceLines(consequences: readonly Consequence[], detail: Detail): readonly string[] {
+  const rest = consequences.slice(detail.consequences).map((one) => `${one.check} (${countOf(one, one.count)})`);
+  return [
+    ...consequences.slice(0, detail.consequences).map((one) => {
+      const others = one.count > 1 ? ` and ${countOf(one, one.count - 1, 'more ')}` : '';
+      return `Consequence: ${oneLine(one.target, MAX_NAME_CHARS)}${others} (${one.check}): ${oneLine(one.message, detail.chars)}`;
+    }),
+    ...(rest.length > 0 ? [`Other consequences: ${formatList(rest)}`] : []),
+  ];
+}
+
+/** The state of the cluster now, then the problem unless that names it. Every title has `fams-ops`, for a bot that requires a keyword. */
+export function titleOf({ cluster, headlines, notices: [first] }: Pick<Message, 'cluster' | 'headlines' | 'notices'>): string {
   const [problem] = first?.problems ?? [];
-  return first === undefined || problem === undefined
-    ? `[fams-ops] TEST ${cluster}`
-    : `[fams-ops] ${labelOf(first)} ${problem.cluster}: ${nameOf(problem)}`;
+  if (first === undefined || problem === undefined) return `[fams-ops] TEST ${cluster}`;
+  const headline = oneLine(headlines[problem.cluster] ?? 'whether clients are affected is unknown.', MAX_HEADLINE_CHARS);
+  const start = `[fams-ops] ${labelOf(first)} ${problem.cluster}: ${headline}`;
+  if (first.event === 'resolved') return `${start} Was: ${nameOf(problem)}`;
+  return problem.isInHeadline && problem.cluster in headlines ? start : `${start} Cause: ${nameOf(problem)}`;
 }
 
 function noticeLines(notice: Notice, detail: Detail): readonly string[] {
@@ -50,15 +69,12 @@ function noticeLines(notice: Notice, detail: Detail): readonly string[] {
   const lines = ordered.slice(0, detail.problems).flatMap((problem, i) => {
     const cause = `${hasTwoClusters ? `${problem.cluster}: ` : ''}${nameOf(problem)}: ${oneLine(problem.message, detail.chars)}`;
     if (resolvedAt !== null) return [`Was: ${cause}`];
-    const shown = problem.consequences.slice(0, detail.consequences);
-    const more = problem.consequences.length - shown.length + problem.moreConsequences;
     const isRepeated = ordered.findIndex(({ remedy }) => remedy === problem.remedy) < i;
     const remedy =
       problem.remedy === '' || problem.remedy.length > detail.remedyChars ? 'See "fams-ops verify".' : oneLine(problem.remedy, Infinity);
     return [
       `${i === 0 ? 'Cause' : 'Also'}: ${cause}`,
-      ...shown.map((one) => `Consequence: ${nameOf(one)}: ${oneLine(one.message, detail.chars)}`),
-      ...(more > 0 ? [`And ${pluralize(more, 'more consequence')}.`] : []),
+      ...consequenceLines(problem.consequences, detail),
       ...(isRepeated ? [] : [`Remedy: ${remedy}`]),
     ];
   });
@@ -99,12 +115,13 @@ export function fitMessage(
 export interface ReportedIncident {
   readonly id: string;
   readonly severity: Problem['severity'];
+  readonly isUrgent: boolean;
   readonly since: string;
   readonly resolvedAt: string | null;
   readonly problems: readonly ReportedProblem[];
 }
 
-export type ReportedProblem = Omit<Problem, 'subject' | 'excusedMs'>;
+export type ReportedProblem = Omit<Problem, 'subject' | 'excusedMs' | 'scope' | 'isUrgent' | 'isInHeadline'>;
 
 export const reportedProblemOf = ({
   cluster,
@@ -123,6 +140,7 @@ export const isoTimeOf = (ms: number | null): string | null => (ms === null ? nu
 export const reportedIncidentOf = ({ id, severity, since, resolvedAt, problems }: Omit<Notice, 'event'>): ReportedIncident => ({
   id,
   severity,
+  isUrgent: isUrgent({ severity, resolvedAt, problems }),
   since: new Date(since).toISOString(),
   resolvedAt: isoTimeOf(resolvedAt),
   problems: problems.map(reportedProblemOf),

@@ -1,84 +1,86 @@
 // Turns the findings of one verify into its root causes.
-import type { CheckReport } from '../../../model/check.js';
-import { findingKey, reads, remedy } from '../../../model/checks/check.js';
+import type { Check, CheckReport } from '../../../model/check.js';
+import { CLUSTER_FINDING_TARGET, findingKey, impactOfFinding, reads, remedy } from '../../../model/checks/check.js';
 import { remedyText } from '../../../model/checks/remedy-text.js';
 import type { HostFacts } from '../../../model/facts.js';
+import type { Impact, ImpactKind, PlannedWork } from '../../../model/impact.js';
+import { ANY_APPLICATION, isApplication } from '../../../model/queries/applications.js';
+import { isInternalTopicName } from '../../../model/queries/topics.js';
 import { groupBy } from '../../../util/collections.js';
 import { HOUR_MS } from '../../../util/units.js';
-import { isAboutAvailability, type CheckResult, type Problem } from './state.js';
+import type { CheckResult, Problem } from './state.js';
 
 const MAX_PROBLEMS = 200;
-const MAX_CONSEQUENCES = 10;
 const MAX_TEXT_CHARS = 2000;
-
-/** The monitor's copy of the inventory is expected to get old. */
-const OLD_INVENTORY = 'host.inventory';
 
 const CRASH_LOOP = { restarts: 3, criticalSeconds: 600, warningSeconds: 4 * 3600, marginSeconds: 60 };
 
 /** They take one host out at a time, and fail if it does not come back. */
 const ROLLING_COMMANDS = ['provision', 'restart', 'start', 'exec', 'replace'];
 const EXCUSED_MS = { critical: HOUR_MS / 2, warning: 2 * HOUR_MS, reassignment: 72 * HOUR_MS };
-const REASSIGNMENT_CHECKS = [
-  'kafka.pending',
-  'kafka.throttle',
-  'kafka.isr',
-  'kafka.replication',
-  'kafka.preferred',
-  'kafka.topics',
-  'kafka.racks',
-];
 
 export interface Verification {
   readonly cluster: string;
+  readonly checks: readonly Check[];
   /** Worst first. */
   readonly reports: readonly CheckReport[];
   readonly facts: readonly HostFacts[];
+  /** See `CheckResult.places`. */
+  readonly places: readonly string[];
   /** The command that holds the cluster lock. */
   readonly command: string | null;
   /** For a cluster of a pair, whose remedies must not be run on the other one. */
   readonly inventory?: string | undefined;
+  readonly impactOf: (reports: readonly CheckReport[]) => Impact;
+  readonly isUrgentImpact: (kind: ImpactKind) => boolean;
 }
 
-export function problemsOf(verification: Verification): Pick<CheckResult, 'problems' | 'masked' | 'unknown'> {
+type Judged = CheckReport & { readonly check: Check };
+
+export function problemsOf(verification: Verification): Pick<CheckResult, 'headline' | 'problems' | 'masked' | 'unknown' | 'partial'> {
+  const checks = new Map(verification.checks.map((check) => [check.id, check]));
   const failedRuns = new Set(verification.reports.flatMap(({ target, value }) => (value === 'run-failed' ? [target] : [])));
-  const found = verification.reports
+  const judged = verification.reports
     .map((report) => (failedRuns.has(report.target) ? report : withCrashLoop(report, verification.facts)))
-    .filter(({ id, status }) => status !== 'ok' && status !== 'skip' && id !== OLD_INVENTORY);
+    .flatMap((report): readonly Judged[] => {
+      const check = checks.get(report.id);
+      return check?.alerts === true ? [{ ...report, check }] : [];
+    });
+  const impact = verification.impactOf(judged);
+  const found = judged.filter(({ status }) => status !== 'ok' && status !== 'skip');
   const byKey = groupBy(found, findingKey);
-  const byApplication = groupBy(found.filter(isAboutService), ({ target }) => /\/app-(.+)$/.exec(target)?.[1]);
-  const causeOf = (report: CheckReport): CheckReport => {
-    const application =
-      report.id === 'kafka.lag' ? byApplication.get(report.target.slice(0, report.target.lastIndexOf('/')))?.[0] : undefined;
-    const { causedBy } = application ?? report;
-    return (causedBy && byKey.get(findingKey(causedBy))?.[0]) ?? application ?? report;
-  };
-  const down = new Set(found.filter((report) => isOutage(report) && causeOf(report) === report).map(({ target }) => target.split('/')[0]));
+  const causeOf = (report: Judged): Judged => (report.causedBy && byKey.get(findingKey(report.causedBy))?.[0]) ?? report;
+  const down = new Set(found.flatMap((one) => (isNodeDown(one) && causeOf(one) === one ? [one.target.split('/')[0]] : [])));
   const problems = [...groupBy(found, (report) => subjectOf(causeOf(report)))].map(([subject, reports]): Problem => {
     const causes = reports.filter((report) => causeOf(report) === report);
     const cause =
-      causes.find(({ status, id }) => status === 'crit' && id !== 'host.service') ??
+      causes.find(({ status, check }) => status === 'crit' && check.of !== 'hosts') ??
       causes.find(({ status }) => status === 'crit') ??
       causes[0] ??
       reports[0];
-    const others = reports.filter((report) => report !== cause && (report.status !== 'unknown' || isUnresponsive(report)));
-    const listed = [...groupBy(others, ({ id }) => id).values()].slice(0, MAX_CONSEQUENCES).map(([first]) => findingOf(first));
-    const isDown =
-      reports.some(isOutage) || (cause.value !== 'absent' && reports.some((report) => hasLeftCluster(report) || isUnresponsive(report)));
+    const others = reports.filter((report) => report !== cause && (report.status !== 'unknown' || showsDown(report)));
+    const consequences = [...groupBy(others, ({ id }) => id).values()].map(summaryOf);
+    // A node that was never installed has not left the cluster.
+    const isDown = cause.value !== 'absent' && reports.some(showsDown);
     const severity = isDown || reports.some(({ status }) => status === 'crit') ? 'critical' : 'warning';
-    const excusedMs = excuseOf(cause, severity, verification.command, down.size);
+    const kinds = reports.flatMap((report) => impactOfFinding(report.check, report) ?? []);
+    const scope = scopeOf(cause);
     return {
       ...findingOf(cause),
       cluster: verification.cluster,
       subject,
       severity,
       remedy: remedyText(cause, verification.inventory ?? null),
-      consequences: listed,
-      moreConsequences: others.length - listed.length,
-      excusedMs,
+      consequences,
+      moreConsequences: others.length - consequences.length,
+      excusedMs: excuseOf(cause, severity, verification.command, down.size),
+      scope,
+      isUrgent: impact.isUrgent && (isDown || scope === 'nodes' || kinds.some(verification.isUrgentImpact)),
+      isInHeadline: showsDown(cause) || /^(application|connector|standby)-/.test(impactOfFinding(cause.check, cause) ?? ''),
     };
   });
   return {
+    headline: impact.headline,
     problems: problems.toSorted((a, b) => a.severity.localeCompare(b.severity)).slice(0, MAX_PROBLEMS),
     masked: [
       ...new Set([
@@ -86,39 +88,69 @@ export function problemsOf(verification: Verification): Pick<CheckResult, 'probl
         ...problems.slice(MAX_PROBLEMS).map(({ subject }) => subject),
       ]),
     ],
-    unknown: found.flatMap(({ id, target, status }) =>
-      id === 'host.ssh' ? [{ target }] : status === 'unknown' ? [{ check: id, target }] : [],
-    ),
+    ...unjudgedIn(judged, verification.places),
   };
 }
 
-const findingOf = ({ id, target, message }: CheckReport): Problem['consequences'][number] => ({
+/** A check whose roles no host has any more is skipped because its subject was removed. */
+function unjudgedIn(judged: readonly Judged[], places: readonly string[]): Pick<CheckResult, 'unknown' | 'partial'> {
+  const components = places.flatMap((place) => place.split('/')[1] ?? []);
+  const hasSubject = ({ of }: Check): boolean =>
+    [of]
+      .flat()
+      .some(
+        (role) =>
+          role === 'hosts' || components.some((component) => role === component || (role === ANY_APPLICATION && isApplication(component))),
+      );
+  const passed = new Set(judged.flatMap(({ id, status, target }) => (status === 'ok' && target === CLUSTER_FINDING_TARGET ? [id] : [])));
+  const partial = judged.filter(({ id, status, target }) => status === 'unknown' && places.includes(target) && !passed.has(id));
+  return {
+    unknown: judged.flatMap((report) => {
+      const { id, check, target, status } = report;
+      if (status === 'ok') return [];
+      if (status === 'skip') return hasSubject(check) ? [{ check: id, target }] : [];
+      if (showsDown(report) && places.includes(target) && !target.includes('/')) return [{ target }];
+      return status === 'unknown' ? [{ check: id, target }] : [];
+    }),
+    partial: [...new Set(partial.map(({ id }) => id))],
+  };
+}
+
+/** The findings of one check, by the example of the worst. Among those, a user's topic goes first. */
+function summaryOf(findings: readonly [Judged, ...Judged[]]): Problem['consequences'][number] {
+  const [worst] = findings;
+  const example = findings.find(({ status, target }) => status === worst.status && !isInternalTopicName(target)) ?? worst;
+  return { ...findingOf(example), count: findings.length };
+}
+
+const findingOf = ({ id, target, message }: CheckReport): Pick<Problem, 'check' | 'target' | 'message'> => ({
   check: id,
   target,
   message: message.slice(0, MAX_TEXT_CHARS),
 });
 
-const isAboutService = ({ id, target }: CheckReport): boolean =>
-  target.includes('/') && (id === 'host.service' || /^(application|spark|producer|calculator)\./.test(id));
+/** `verify` only warns while the other hosts serve the clients, but the next failure is an outage. */
+const showsDown = (report: Judged): boolean => report.check.showsDown(report);
+
+const isNodeDown = (report: Judged): boolean => showsDown(report) && report.check.of === 'hosts';
+
+const isOfApplication = ({ target }: CheckReport): boolean => isApplication(target.split('/')[1] ?? '');
+
+const isDisturbedBy = ({ check }: Judged, work: PlannedWork): boolean => check.disturbedBy.includes(work);
 
 /** The checks of a failing service take turns, and so do the partitions of a failing broker. */
-function subjectOf(report: CheckReport): string {
-  if (isAboutService(report)) return report.target;
-  if (isUnresponsive(report)) return report.id;
-  return report.id.startsWith('kafka.') && /\/\d+$/.test(report.target) ? report.id : findingKey(report);
+function subjectOf(report: Judged): string {
+  const { id, check, target, tier } = report;
+  if (target.includes('/') && (id === 'host.service' || (tier === 'streaming' && check.of !== 'hosts'))) return target;
+  return /\/\d+$/.test(target) || (target === CLUSTER_FINDING_TARGET && showsDown(report) && report.status === 'unknown')
+    ? id
+    : findingKey(report);
 }
 
-/** `verify` only warns while the other hosts serve the clients, but the next failure is an outage. */
-const isOutage = ({ id, tier, value, status }: CheckReport): boolean =>
-  id === 'host.ssh' || (id === 'host.service' && tier === 'storage' && status !== 'unknown' && value !== 'running' && value !== 'absent');
-
-/** A broker or a quorum member that hangs still has its process. */
-const hasLeftCluster = ({ id, target, status }: CheckReport): boolean =>
-  status === 'warn' && target.includes('/') && ['kafka.registered', 'controller.quorum', 'zookeeper.quorum'].includes(id);
-
-/** If all brokers hang, none is left to report the others as gone. */
-const isUnresponsive = ({ id, target, status }: CheckReport): boolean =>
-  id === 'kafka.leader' && target === 'cluster' && status === 'unknown';
+function scopeOf(cause: Judged): Problem['scope'] {
+  if (isDisturbedBy(cause, 'peer-restart')) return 'pair';
+  return isDisturbedBy(cause, 'restart') && !isOfApplication(cause) ? 'nodes' : 'own';
+}
 
 /** A service that crashes every few minutes looks healthy in most rounds. It has recovered once it has run twice as long as the last time. */
 function withCrashLoop(report: CheckReport, facts: readonly HostFacts[]): CheckReport {
@@ -147,16 +179,14 @@ function withCrashLoop(report: CheckReport, facts: readonly HostFacts[]): CheckR
   };
 }
 
-function excuseOf({ id, tier, target }: CheckReport, severity: Problem['severity'], command: string | null, hostsDown: number): number {
+function excuseOf(cause: Judged, severity: Problem['severity'], command: string | null, hostsDown: number): number {
   if (command === null) return 0;
-  if (severity === 'warning') return REASSIGNMENT_CHECKS.includes(id) ? EXCUSED_MS.reassignment : EXCUSED_MS.warning;
+  if (severity === 'warning') return isDisturbedBy(cause, 'reassignment') ? EXCUSED_MS.reassignment : EXCUSED_MS.warning;
   // No restart makes an application critical, except as a consequence.
-  if (target.includes('/app-')) return 0;
+  if (isOfApplication(cause)) return 0;
   const isExplained =
-    (ROLLING_COMMANDS.includes(command) &&
-      hostsDown <= 1 &&
-      (isAboutAvailability(id, target) || tier === 'streaming' || ['connect.workers', 'mirror.lag'].includes(id))) ||
-    (command === 'launch' && tier === 'streaming') ||
-    (command === 'failover' && /^(mirror|connect)\./.test(id));
+    (ROLLING_COMMANDS.includes(command) && hostsDown <= 1 && (isDisturbedBy(cause, 'restart') || cause.tier === 'streaming')) ||
+    (command === 'launch' && cause.tier === 'streaming') ||
+    ((command === 'provision' || command === 'failover') && isDisturbedBy(cause, command));
   return isExplained ? EXCUSED_MS.critical : 0;
 }

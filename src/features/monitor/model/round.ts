@@ -1,19 +1,23 @@
 // Puts the problems of one round together: those of the clusters, of the backups and of the monitor itself.
+import { isApplication } from '../../../model/queries/applications.js';
+import { formatList } from '../../../util/text.js';
 import type { Round } from './incidents.js';
 import { followsFromOutage, jobProblemsOf, OFF_SITE, type BackupTarget } from './jobs.js';
-import { isAboutAvailability, ownProblem, type CheckResult, type MonitorState, type Problem, type StepError } from './state.js';
+import { ownProblem, type CheckResult, type MonitorState, type Problem, type StepError } from './state.js';
 
 export interface Checks {
   readonly results: readonly CheckResult[];
   readonly failed: readonly { readonly cluster: string; readonly inventory: string; readonly error: StepError }[];
+  /** Set if neither some hosts nor any receiver could be reached, so that the fault may be in the monitor's own network. */
+  readonly isCutOff?: boolean;
 }
 
 /** The key of `failures` for the state file. */
 export const STATE_FILE = 'state file';
 export const HEARTBEAT = 'heartbeat';
 
-const isOutageOf = (name: string, { cluster, check, target, severity }: Problem): boolean =>
-  cluster === name && severity === 'critical' && (check === 'monitor.check' || isAboutAvailability(check, target));
+const isOutageOf = (name: string, { cluster, check, scope, severity }: Problem): boolean =>
+  cluster === name && severity === 'critical' && (check === 'monitor.check' || scope === 'nodes');
 
 export const hasOutage = (cluster: string, { results, failed }: Checks): boolean =>
   failed.some((one) => one.cluster === cluster) || results.some(({ problems }) => problems.some((problem) => isOutageOf(cluster, problem)));
@@ -31,8 +35,10 @@ export function observationsOf(
   checks: Checks,
   targets: readonly BackupTarget[],
   now: number,
-): Pick<Round, 'problems' | 'isHidden'> {
+): Pick<Round, 'problems' | 'isHidden' | 'isIgnored' | 'isCutOff'> {
   const { cluster, settings, jobs, failures } = state;
+  const isIgnored = ({ check }: Problem): boolean => checks.results.some((one) => one.cluster === cluster && one.ignored.includes(check));
+  if (checks.isCutOff === true) return { problems: [cutOffProblemOf(cluster, checks)], isHidden: () => true, isIgnored, isCutOff: true };
   const ofChecks = [
     ...checks.failed.map(({ cluster: name, inventory, error: { message, remedy } }) =>
       ownProblem({
@@ -70,7 +76,10 @@ export function observationsOf(
         problem === cause
           ? {
               ...problem,
-              consequences: [...consequences.map(({ check, target, message }) => ({ check, target, message })), ...problem.consequences],
+              consequences: [
+                ...consequences.map(({ check, target, message }) => ({ check, target, message, count: 1 })),
+                ...problem.consequences,
+              ],
             }
           : problem,
       ),
@@ -78,11 +87,14 @@ export function observationsOf(
       ...(copy === undefined || isCopyIdle ? [] : jobProblemsOf(cluster, OFF_SITE, copy, settings.backup?.everyMs ?? 0, now)),
       ...Object.entries(failures).map(([target, { reason }]) => failureProblemOf(cluster, target, reason)),
     ],
+    isIgnored,
+    isCutOff: false,
     isHidden: (problem) => {
       if (problem.target === OFF_SITE) return isCopyIdle;
       return problem.check.startsWith('monitor.')
         ? consequences.some(({ subject }) => subject === problem.subject)
-        : isHiddenIn(checks, problem);
+        : // The monitor's own cluster runs the checks of the mirror for both.
+          isHiddenIn(checks, problem.scope === 'pair' ? { ...problem, cluster } : problem);
     },
   };
 }
@@ -90,8 +102,20 @@ export function observationsOf(
 /** A rolling restart of either cluster interrupts the mirror, and only that cluster has the lock. */
 function withPeersExcuse(problems: readonly Problem[]): readonly Problem[] {
   const { excusedMs = 0 } = problems.find((problem) => problem.severity === 'critical' && problem.excusedMs > 0) ?? {};
-  return problems.map((problem) => (problem.check.startsWith('mirror.') && problem.excusedMs === 0 ? { ...problem, excusedMs } : problem));
+  return problems.map((problem) => (problem.scope === 'pair' && problem.excusedMs === 0 ? { ...problem, excusedMs } : problem));
 }
+
+export const unreachableHostsOf = ({ results }: Checks): readonly string[] => results.flatMap(({ unreachable }) => unreachable);
+
+const cutOffProblemOf = (cluster: string, checks: Checks): Problem =>
+  ownProblem({
+    cluster,
+    severity: 'critical',
+    check: 'monitor.network',
+    target: 'monitor',
+    message: `the monitor itself was cut off, and could not check the cluster: it reached neither its receivers nor ${formatList(unreachableHostsOf(checks))}`,
+    remedy: "Check the network of the monitor's machine.",
+  });
 
 const failureProblemOf = (cluster: string, target: string, reason: string): Problem =>
   ownProblem({
@@ -114,10 +138,13 @@ const failureProblemOf = (cluster: string, target: string, reason: string): Prob
 function isHiddenIn({ results, failed }: Checks, { cluster, check, target, subject }: Problem): boolean {
   const result = results.find((one) => one.cluster === cluster);
   if (result === undefined) return failed.some((one) => one.cluster === cluster);
+  if (!result.isReachable || result.masked.includes(subject)) return true;
+  const [host = '', component] = target.split('/');
+  const isOnHost = result.places.includes(host);
+  const isRemoved = component !== undefined && (isOnHost || isApplication(component)) && !result.places.includes(target);
+  if (isRemoved) return false;
   const covers = (scope: string): boolean => scope === 'cluster' || `${target}/`.startsWith(`${scope}/`);
   return (
-    !result.isReachable ||
-    result.masked.includes(subject) ||
-    result.unknown.some((one) => (one.check ?? check) === check && covers(one.target))
+    result.unknown.some((one) => (one.check ?? check) === check && covers(one.target)) || (!isOnHost && result.partial.includes(check))
   );
 }

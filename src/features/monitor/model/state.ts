@@ -11,11 +11,18 @@ const problemSchema = findingSchema.extend({
   subject: z.string(),
   severity: z.enum(['critical', 'warning']),
   remedy: z.string(),
-  consequences: z.array(findingSchema),
+  /** One of each check. `count` is the number of its findings. */
+  consequences: z.array(findingSchema.extend({ count: z.number().default(1) })),
   /** Those that are not listed. */
   moreConsequences: z.number(),
   /** How long the command that holds the cluster lock may explain it; 0 if none does. */
   excusedMs: z.number(),
+  /** `nodes`: its check fails while a broker or a quorum member is down. `pair`: also while one of the other cluster is. */
+  scope: z.enum(['nodes', 'pair', 'own']).default('own'),
+  /** See `Impact.isUrgent`. */
+  isUrgent: z.boolean().default(true),
+  /** Whether the headline of its cluster says what it is. */
+  isInHeadline: z.boolean().default(false),
 });
 
 export const errorSchema = z.object({ code: z.string(), message: z.string(), remedy: z.string() });
@@ -23,14 +30,23 @@ export const errorSchema = z.object({ code: z.string(), message: z.string(), rem
 const peerSchema = z.object({ name: z.string(), inventory: z.string() });
 
 export const checkResultSchema = z.object({
+  /** See `installedBuild`. */
   version: z.string(),
   cluster: z.string(),
   settings: settingsSchema.nullable(),
+  headline: z.string(),
   problems: z.array(problemSchema),
   /** The subjects that follow from another problem. */
   masked: z.array(z.string()),
-  /** What could not be judged. Without `check`, everything on that host. */
+  /** What was skipped or could not be judged. Without `check`, everything on that host. */
   unknown: z.array(z.object({ check: z.string().optional(), target: z.string() })),
+  /** The checks that lack the data of a host, and have not passed for the whole cluster. */
+  partial: z.array(z.string()),
+  /** The checks in `monitor.skip`. */
+  ignored: z.array(z.string()),
+  /** Each host, and each `host/component` that it should have. */
+  places: z.array(z.string()),
+  unreachable: z.array(z.string()),
   isReachable: z.boolean(),
   isPrimary: z.boolean(),
   peer: peerSchema.nullable(),
@@ -38,7 +54,11 @@ export const checkResultSchema = z.object({
 
 const trackSchema = z.object({
   problem: problemSchema,
+  /** Since when it has lasted without a break, and for how long. */
   since: z.number(),
+  unbrokenMs: z.number().default(0),
+  /** For how long it has been urgent without a break. */
+  urgentMs: z.number().default(0),
   rounds: z.number(),
   /** For how long it was seen, with an excuse and without. */
   excusedMs: z.number(),
@@ -46,6 +66,7 @@ const trackSchema = z.object({
   /** Since it was last seen. */
   clearRounds: z.number(),
   clearMs: z.number(),
+  clearedAt: z.number().nullable().default(null),
   longestGapMs: z.number(),
   /** The incident that has reported it. */
   incident: z.string().nullable(),
@@ -57,14 +78,17 @@ const incidentSchema = z.object({
   id: z.string(),
   severity: problemSchema.shape.severity,
   since: z.number(),
+  /** When its last problem ended. It is set only once they have all stayed away. */
   resolvedAt: z.number().nullable(),
+  /** When the latest of those that are over ended. */
+  endedAt: z.number().default(0),
   /** As they were first reported. */
   problems: z.array(problemSchema),
   /** By receiver: when it has last accepted a message; null until then. The entry goes with the resolution. */
   accepted: z.record(z.string(), z.number().nullable()),
 });
 
-const noticeSchema = incidentSchema.omit({ accepted: true }).extend({ event: z.enum(['alert', 'reminder', 'resolved']) });
+const noticeSchema = incidentSchema.omit({ accepted: true, endedAt: true }).extend({ event: z.enum(['alert', 'reminder', 'resolved']) });
 
 export const messageSchema = z.object({
   cluster: z.string(),
@@ -72,6 +96,8 @@ export const messageSchema = z.object({
   machine: z.string(),
   /** Empty for a test. */
   notices: z.array(noticeSchema).readonly(),
+  /** By cluster, of the round that has just ended. */
+  headlines: z.record(z.string(), z.string()).default({}),
   /** What is still wrong, beside the notices. */
   remaining: z.array(problemSchema),
 });
@@ -140,10 +166,11 @@ export const ownProblem = (fields: Pick<Problem, 'cluster' | 'severity' | 'check
   consequences: [],
   moreConsequences: 0,
   excusedMs: 0,
+  scope: 'own',
+  isUrgent: fields.severity === 'critical',
+  isInHeadline: false,
 });
 
-/** The checks that fail while a broker or a quorum member is down. */
-export const isAboutAvailability = (check: string, target: string): boolean =>
-  /^(host\.(ssh|service|ports|peers)|kafka\.(registered|controller|metadata|leader|isr|round-trip|client-listener|steady)|controller\.quorum|zookeeper\..*)$/.test(
-    check,
-  ) && !target.includes('/app-');
+/** Only such a notice gets a receiver's top priority. */
+export const isUrgent = ({ severity, resolvedAt, problems }: Pick<Notice, 'severity' | 'resolvedAt' | 'problems'>): boolean =>
+  resolvedAt === null && severity === 'critical' && problems.some((problem) => problem.severity === 'critical' && problem.isUrgent);

@@ -11,6 +11,8 @@ export const kafkaClientListener = check({
   needs: { clientListeners: clientListenersSource },
   of: 'kafka',
   transient: true,
+  disturbedBy: ['restart'],
+  impact: { crit: 'broker-unusable' },
   explain:
     'Other checks use the internal listener; this one connects through SSH to the listeners that applications use. The SASL_SSL ' +
     'listener must offer SCRAM-SHA-512 and complete a TLS handshake with a trusted certificate for the advertised ' +

@@ -12,6 +12,7 @@ export const kafkaLogDirs = check({
   of: 'kafka',
   // A full or unmounted disk is the deeper cause.
   failsInOutage: true,
+  impact: { crit: 'data-at-risk' },
   explain:
     'After an I/O error, a broker with several log directories takes the failed one offline and keeps running. The replicas in it ' +
     'stay offline until the broker is restarted, even if the disk has recovered. This is critical.',

@@ -27,6 +27,7 @@ export const kafkaOAuth = check({
   needs: { keys: signingKeysSource },
   of: 'kafka',
   transient: true,
+  impact: { crit: 'logins-fail' },
   explain:
     'Each broker fetches the signing keys of oauth.issuer once a minute, and keeps the last ones while that fails. A failure is a ' +
     'warning: tokens with a new key are refused, and those with a withdrawn key are accepted. It is critical if the broker has no keys ' +

@@ -1,5 +1,14 @@
 // controller.quorum: is there an active KRaft controller, and are all others voters that follow it?
-import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, restartRemedy, warn, check } from '../../../model/checks/check.js';
+import {
+  attributeToHostOutage,
+  CLUSTER_FINDING_TARGET,
+  crit,
+  isMissingNode,
+  ok,
+  restartRemedy,
+  warn,
+  check,
+} from '../../../model/checks/check.js';
 import { remedy, ops } from '../../../model/checks/remedy.js';
 import { formatList } from '../../../util/text.js';
 import type { Finding } from '../../../model/check.js';
@@ -17,6 +26,9 @@ export const controllerQuorum = check({
   needs: { controllers: controllerStatusSource },
   of: CONTROLLER,
   transient: true,
+  disturbedBy: ['restart'],
+  impact: ({ target, status }) => (target === CLUSTER_FINDING_TARGET && status === 'crit' ? 'no-quorum' : null),
+  showsDown: isMissingNode,
   explain:
     'The KRaft controllers store the cluster metadata. One is active; all others should be voters that follow it. An unavailable ' +
     'controller is a warning as long as a majority remains. Losing the majority is critical: no partition leader can be elected and ' +

@@ -16,6 +16,7 @@ export const kafkaThrottle = check({
   title: 'No replication throttle is left over',
   needs: { metadata, brokerConfig: brokerConfigSource },
   of: KAFKA_COMPONENT,
+  disturbedBy: ['reassignment'],
   explain:
     'A replication throttle that outlives its reassignment slows down every replica that has to catch up. A throttle that an ' +
     'interrupted fams-ops run left behind is a warning, and the next command that changes the cluster removes it. A throttle that ' +

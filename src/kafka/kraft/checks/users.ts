@@ -23,6 +23,10 @@ export const kafkaUsers = check({
   title: 'User ACLs and quotas match the inventory',
   needs: { users: usersAndAclsSource, passwords: suppliedPasswordsSource, lost: lostPasswordsSource },
   of: 'kafka',
+  impact: ({ target, status }) => {
+    if (!target.startsWith('user ') || status === 'unknown') return null;
+    return status === 'crit' ? 'logins-fail' : 'access-differs';
+  },
   explain:
     'Compares the ACLs and quota of each user with the inventory. A missing ACL blocks an application, and an extra one grants too much; both ' +
     'are warnings that "fams-ops provision" fixes. A missing DescribeConfigs ACL for read is only a note. ' +

@@ -7,6 +7,7 @@ export const kafkaController = check({
   needs: { metadata },
   of: 'kafka',
   transient: true,
+  disturbedBy: ['restart'],
   explain:
     'One registered broker must be the controller. Without it, no leaders are elected when a broker fails and no topics can be ' +
     'created, which is critical. Another broker normally takes over within seconds, so run the check twice.',

@@ -48,7 +48,7 @@ export const createZooKeeperRuntime = ({ queryServer }: ZooKeeperRuntimeDeps): C
     zookeeperOutstanding,
     zookeeperLatency,
     zookeeperPurge,
-  ],
+  ].map((check) => ({ ...check, disturbedBy: ['restart'] })),
 });
 
 export const zookeeperRuntime = createZooKeeperRuntime({ queryServer: queryZkServerStatus });

@@ -13,6 +13,7 @@ export const healthOverview = (
   since: HealthOverview['since'] = new Map(),
 ): HealthOverview => ({
   verdict: healthVerdictOf(reports),
+  impact: { headline: 'the cluster is healthy.', isUrgent: false },
   since,
   consumers: new Map(),
   components: ['zookeeper', 'kafka', 'producer'],

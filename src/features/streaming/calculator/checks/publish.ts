@@ -55,6 +55,7 @@ export const calculatorPublish = check({
   of: HOT_LIST_JOB,
   dependsOn: [SPARK_MASTER, SPARK_WORKER, HOT_LIST_JOB],
   transient: true,
+  impact: { crit: 'hot-list-stale' },
   explain:
     'With streaming.calculator.publish, fetches /hot.json from each calculator host. A calculator answers 503 if it has missed ' +
     "three batches, and a standby if it cannot fetch the active calculator's list. Critical if no host serves a list, and a warning " +

@@ -2,6 +2,7 @@ import {
   attributeToHostOutage,
   CLUSTER_FINDING_TARGET,
   crit,
+  isMissingNode,
   ok,
   restartRemedy,
   warn,
@@ -26,6 +27,8 @@ export const zookeeperQuorum = check({
   needs: { reach: sshLoginTimeSource, member: zookeeperStatus },
   of: 'zookeeper',
   transient: true,
+  impact: ({ target, status }) => (target === CLUSTER_FINDING_TARGET && status === 'crit' ? 'no-quorum' : null),
+  showsDown: isMissingNode,
   explain:
     'Exactly one ZooKeeper server must be the leader, and all others must be followers. An unavailable server is a warning as long as ' +
     'a majority is available. Losing the majority is critical: brokers cannot register, partition leaders cannot be elected, and ' +

@@ -1,0 +1,14 @@
+// What a finding of application.state means for the application's users.
+import type { FindingOutcome } from '../../../model/check.js';
+import type { ImpactKind } from '../../../model/impact.js';
+
+export function impactOfState({ status, value }: FindingOutcome): ImpactKind | null {
+  if (status === 'unknown') return 'application-unknown';
+  if (status === 'crit') {
+    if (value === 'run-failed') return 'application-run-failed';
+    return value === 'silent' || value === 'overdue' ? 'application-stalled' : 'application-down';
+  }
+  if (value === 'absent') return 'application-absent';
+  if (value === 'stopped' || value === 'finished') return 'application-stopped';
+  return value === 'starting' ? 'application-unstable' : null;
+}

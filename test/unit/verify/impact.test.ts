@@ -1,0 +1,142 @@
+// The first line of verify, from the real checks on the evidence of each fault.
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { AppError } from '../../../src/errors/app-error.js';
+import type { CheckReport } from '../../../src/model/check.js';
+import type { ComponentName } from '../../../src/model/cluster.js';
+import type { Impact } from '../../../src/model/impact.js';
+import type { ResolvedCluster } from '../../../src/model/resolved.js';
+import { impactOf } from '../../../src/verify/impact/impact.js';
+import { allChecks, selectChecks } from '../../../src/verify/select-checks.js';
+import {
+  asEvidence,
+  CLUSTER_SOURCES,
+  failedRead,
+  healthy,
+  judge,
+  member,
+  metadataOf,
+  notServing,
+  read,
+  resolvedCluster,
+  topic,
+  withCluster,
+  withHost,
+  withoutHost,
+  type Answers,
+} from '../../support/fixtures/evidence.js';
+import { report } from '../views/verify-outcomes.js';
+
+const resolved = resolvedCluster({ topics: ['__consumer_offsets', 'fams-ops-probe', 'orders'].map((name) => topic(name)) });
+const NO_ANSWER = failedRead('timed out');
+
+const impactIn = (evidence: Answers, more: readonly CheckReport[] = [], cluster: ResolvedCluster = resolved): Impact =>
+  impactOf([...judge(allChecks, { evidence, ms: {} }, resolved), ...more], { evidence: asEvidence(evidence), resolved: cluster });
+
+/** Kafka has noticed that the brokers with these ids are gone. */
+function withoutBrokers(answers: Answers, ...ids: readonly number[]): Answers {
+  if (!answers.metadata.ok || !answers.probe.ok) throw new Error('no metadata');
+  const before = answers.metadata.value;
+  const topics = before.topics.map((one) => ({
+    ...one,
+    partitions: one.partitions.map((partition) => {
+      const isr = partition.isr.filter((id) => !ids.includes(id));
+      return { ...partition, isr, leader: isr[0] ?? -1 };
+    }),
+  }));
+  const after = { ...before, topics, brokers: before.brokers.filter(({ id }) => !ids.includes(id)) };
+  const brokerAnswers = new Map(
+    [...answers.brokerAnswers.keys()].map((host, id) => [host, ids.includes(id) ? NO_ANSWER : read(metadataOf(after))]),
+  );
+  return { ...answers, metadata: read(after), later: read(after), brokerAnswers };
+}
+
+const oneDown = withoutHost(withoutBrokers(healthy(resolved), 2), 'n3');
+
+function withoutQuorum(): Answers {
+  const lost = withHost(withoutHost(withoutHost(healthy(resolved), 'n2'), 'n3'), 'member', 'n1', read(member(resolved, 'n1', notServing)));
+  return CLUSTER_SOURCES.reduce((answers, source) => withCluster(answers, source, NO_ANSWER), lost);
+}
+
+function withApplications(host: string, ...components: readonly ComponentName[]): ResolvedCluster {
+  const on = resolved.instances.filter((instance) => instance.host.name === host).slice(0, 1);
+  return {
+    ...resolved,
+    instances: [...resolved.instances, ...components.flatMap((component) => on.map((one) => ({ ...one, component })))],
+  };
+}
+
+const finding = (status: CheckReport['status'], id: string, target: string, value: string | null = null): CheckReport => ({
+  ...report(status, id, target, ''),
+  value,
+});
+
+it('says that one dead host can wait', () => {
+  expect(impactIn(oneDown)).toEqual({
+    headline: 'clients are not affected, but one more failure stops writes. n3 is down.',
+    isUrgent: false,
+  });
+});
+
+it("names the users' topics first when two brokers are gone", () => {
+  expect(impactIn(withoutBrokers(healthy(resolved), 1, 2))).toEqual({
+    headline: 'writes to orders and 2 more topics fail. n2/kafka and n3/kafka are down.',
+    isUrgent: true,
+  });
+});
+
+it("takes the topics from the last broker's metadata if the quorum is lost", () => {
+  expect(impactIn(withoutQuorum()).headline).toBe(
+    'writes to orders and 2 more topics fail, and so do some reads; the metadata quorum is lost. n2 and n3 are down.',
+  );
+});
+
+it('names the applications of a dead host', () => {
+  expect(impactIn(oneDown, [], withApplications('n3', 'app-a', 'app-b', 'app-c', 'app-d', 'app-e'))).toEqual({
+    headline:
+      "applications a, b, c and 2 more are down. Kafka's other clients are not affected, but one more failure stops writes. n3 is down.",
+    isUrgent: true,
+  });
+});
+
+it('calls nothing down that only refuses the login', () => {
+  const cause = new AppError('HOST_LOGIN_REFUSED', '', { todo: [] });
+  const evidence = withHost(withoutHost(healthy(resolved), 'n3'), 'reach', 'n3', { ok: false, reason: '', cause });
+  expect(impactIn(evidence, [], withApplications('n3', 'app-a')).headline).toMatch(
+    /^whether clients are affected is unknown; application a is in an unknown state.* n3 is not reachable over SSH\.$/,
+  );
+});
+
+it.each<readonly [string, boolean, readonly CheckReport[]]>([
+  [
+    'application billing is down. Kafka is healthy.',
+    true,
+    [finding('warn', 'host.service', 'n1/app-billing', 'starting'), finding('crit', 'application.state', 'n1/app-billing', 'crashing')],
+  ],
+  ['application billing is stopped. Kafka is healthy.', false, [finding('warn', 'host.service', 'n1/app-billing', 'stopped')]],
+  ['connector orders-db has failed. Kafka is healthy.', true, [finding('crit', 'connect.tasks', 'connector orders-db')]],
+  ['the standby lags behind in orders. Kafka is healthy.', false, [finding('warn', 'mirror.lag', 'topic orders')]],
+  ['clients are not affected, but data is at risk.', true, [finding('crit', 'host.disk', 'n1')]],
+  ['clients are not affected.', false, [finding('crit', 'kafka.certificates', 'n1/kafka')]],
+])('says: %s', (headline, isUrgent, findings) => {
+  expect(impactIn(healthy(resolved), findings)).toEqual({ headline, isUrgent });
+});
+
+it('does not vouch for the clients without the checks of Kafka', () => {
+  const { checks, skipped } = selectChecks(allChecks, { fast: true, only: ['host.ssh'] });
+  const reports = [...judge(checks, { evidence: oneDown, ms: {} }, resolved), ...skipped];
+  expect(impactOf(reports, { evidence: asEvidence(oneDown), resolved }).headline).toMatch(/^whether clients are affected was not checked/);
+});
+
+it('never says "not affected" without the metadata and the test writes, or while Kafka counts on a lost host', () => {
+  const faults = [
+    (answers: Answers): Answers => withCluster(answers, 'metadata', NO_ANSWER),
+    (answers: Answers): Answers => withCluster(answers, 'probe', NO_ANSWER),
+    ...['n1', 'n2'].map((host) => (answers: Answers) => withoutHost(answers, host)),
+  ];
+  const property = fc.property(fc.constantFrom(healthy(resolved), oneDown), fc.subarray(faults, { minLength: 1 }), (start, some) => {
+    const { headline, isUrgent } = impactIn(some.reduce((answers, inject) => inject(answers), start));
+    expect([headline, isUrgent]).toEqual([expect.not.stringMatching(/not affected|healthy/), true]);
+  });
+  fc.assert(property, { seed: 1, numRuns: 40 });
+});
