@@ -88,6 +88,8 @@ export interface KafkaUser {
   readonly groups: readonly string[];
   /** The consumer groups that the user may also delete. The inventory cannot set this. */
   readonly ownedGroups?: readonly string[];
+  /** The groups whose configs the user may read and change. The inventory cannot set this. */
+  readonly configuredGroups?: readonly string[];
   /** The transactional ids that the user may use. */
   readonly transactions: readonly string[];
   /** The topics that the user may read, write, create, configure, purge and delete. */

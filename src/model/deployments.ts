@@ -7,6 +7,8 @@ export interface Deployment {
   readonly host: HostName;
   /** Set while it is known only from the files of a release that kept no record. */
   readonly isAdopted?: true | undefined;
+  /** Set from a restore or a failover until it is started on this cluster. */
+  readonly isCarried?: true | undefined;
 }
 
 export interface DeploymentRecord {

@@ -250,6 +250,8 @@ export interface ServiceFacts {
   readonly failure: string | null;
   /** How and why the previous process exited, if the supervisor has restarted it or is about to. */
   readonly lastExit?: string;
+  /** The status of that exit, which is null if it is unknown, and how long the process had run. */
+  readonly exit?: { readonly status: number | null; readonly seconds: number };
   /** The JVM's open file count and limit; null if unreadable. */
   readonly openFiles: number | null;
   readonly openFilesLimit: number | null;

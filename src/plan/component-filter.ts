@@ -40,4 +40,5 @@ export const assignedRolesOf = (cluster: Cluster, tier: DeploymentTier): readonl
 export const expectedComponentFilter =
   ({ specs, deploymentRecord }: Pick<ResolvedCluster, 'specs' | 'deploymentRecord'>) =>
   (component: ComponentName): boolean =>
-    deploymentRecord.deployments.length > 0 || !componentTierFilter(specs, 'streaming')(component);
+    deploymentRecord.deployments.some((one) => one.isCarried !== true || one.component === component) ||
+    !componentTierFilter(specs, 'streaming')(component);

@@ -1,11 +1,11 @@
 // The stored form of the deployment record. Every host has a copy, which is read with its facts; those of the quorum's hosts count.
 import { z } from 'zod';
 import type { Cluster, ComponentName, Host } from '../model/cluster.js';
-import { deploymentName, type Deployment, type DeploymentRecord } from '../model/deployments.js';
+import { deploymentName, isDeployed, type Deployment, type DeploymentRecord } from '../model/deployments.js';
 import type { FactsByHost } from '../model/facts.js';
 import { isApplication } from '../model/queries/applications.js';
 import { majorityOf, quorumComponent } from '../model/queries/instances.js';
-import { formerlyLaunchedRolesOf } from '../registry/plan.js';
+import { formerlyLaunchedRolesOf, inheritedRolesOf } from '../registry/plan.js';
 import { clusterSpecsOf, componentSpecs, componentSpecsFor } from '../registry/specs.js';
 import { baseDirOf } from '../service-files/paths.js';
 import { isString, tryParseJson } from '../util/json.js';
@@ -24,6 +24,7 @@ const recordSchema = z.object({
       component: z.custom<ComponentName>((name) => isString(name) && isStreamingComponent(name)),
       host: z.string(),
       isAdopted: z.literal(true).optional(),
+      isCarried: z.literal(true).optional(),
     }),
   ),
 });
@@ -49,8 +50,23 @@ export function deploymentRecordOf(cluster: Cluster, facts: FactsByHost): Deploy
   const intact = copies.filter(({ isIntact }) => isIntact).map(({ host }) => host);
   const damaged = isQuorumMajority(intact, cluster) ? [] : copies.filter(({ isIntact }) => !isIntact).map(({ host }) => host.name);
   const [newest] = copies.flatMap(({ record }) => record ?? []).toSorted((a, b) => b.sequence - a.sequence);
-  return { sequence: newest?.sequence ?? 0, deployments: newest?.deployments ?? adoptedDeployments(cluster, facts), damaged };
+  const deployments = newest?.deployments ?? adoptedDeployments(cluster, facts);
+  return { sequence: newest?.sequence ?? 0, deployments: withCarried(deployments, inheritedRolesOf(cluster, facts), cluster), damaged };
 }
+
+/** Adds the components that were launched on another cluster, for the hosts that have their roles here. */
+export const withCarried = (
+  deployments: readonly Deployment[],
+  components: readonly string[],
+  { hosts }: Cluster,
+): readonly Deployment[] => [
+  ...deployments,
+  ...hosts.flatMap(({ name, roles }) =>
+    roles
+      .filter((component) => components.includes(component) && isStreamingComponent(component) && !isDeployed({ deployments }, component))
+      .map((component) => ({ component, host: name, isCarried: true as const })),
+  ),
+];
 
 /** What a cluster without a record runs. The next run that changes the cluster stores it. */
 function adoptedDeployments(cluster: Cluster, facts: FactsByHost): readonly Deployment[] {
@@ -78,6 +94,6 @@ function adoptedDeployments(cluster: Cluster, facts: FactsByHost): readonly Depl
 
 export function formatDeploymentRecord({ sequence, deployments }: Pick<DeploymentRecord, 'sequence' | 'deployments'>): string {
   const sorted = [...new Map(deployments.map((one) => [deploymentName(one), one]))].toSorted(([a], [b]) => (a < b ? -1 : 1));
-  const entries = sorted.map(([, { component, host, isAdopted }]) => ({ component, host, isAdopted }));
+  const entries = sorted.map(([, { component, host, isAdopted, isCarried }]) => ({ component, host, isAdopted, isCarried }));
   return `${JSON.stringify({ format: FORMAT, sequence, deployments: entries })}\n`;
 }

@@ -13,6 +13,7 @@ import { connectBackupOf } from '../features/connect/flows/backup.js';
 import { abandonedByConnectors } from '../features/connect/flows/destroy.js';
 import { connectFlagsOf, connectParticipant, requireConnectFlags } from '../features/connect/flows/provision.js';
 import { connectRestoreOf } from '../features/connect/flows/restore.js';
+import { samplesParticipant } from '../features/streaming/flows/samples.js';
 import { mirrorParticipant, mirrorFlagsOf } from '../features/mirror/flows/provision.js';
 import { checkStandbyBeforeRestore } from '../features/mirror/flows/restore.js';
 import { readMirrorSummary, type MirrorSummary } from '../features/mirror/flows/summary.js';
@@ -32,6 +33,7 @@ import { planHeldStarts } from '../features/applications/plan/launch.js';
 export const provisionParticipantsOf = (request: ProvisionRequest): readonly ProvisionParticipant[] => [
   connectParticipant(request, isCreatedByFeature),
   mirrorParticipant(request),
+  samplesParticipant,
 ];
 
 /** Adds the features' risks to the stages of `destroy`. */

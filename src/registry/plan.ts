@@ -3,6 +3,7 @@ import { codeRecordPath, recordedApplicationsOf } from '../features/applications
 import { relocateApplications } from '../features/applications/model/placement.js';
 import { APPLICATION_CHANGES, APPLICATION_EFFECTS } from '../features/applications/plan/actions.js';
 import {
+  applicationsAfterFailover,
   applicationSecretPathsOf,
   applicationSecretVariablesOf,
   applicationStatePathsOf,
@@ -47,6 +48,9 @@ export const withoutSuspendedRoles = withoutApplicationsOnStandby;
 /** Whether a role must not run in that state, although it was launched. */
 export const isSuspendedRole = (component: string, cluster: Cluster, facts: FactsByHost): boolean =>
   isApplication(component) && readMirrorState(cluster, facts).mirror?.record?.role === 'standby';
+
+/** The roles that were launched on the other cluster of a pair, and should now run on this one. */
+export const inheritedRolesOf = applicationsAfterFailover;
 
 /** The roles that a release without a deployment record has launched at some time. */
 export const formerlyLaunchedRolesOf = recordedApplicationsOf;

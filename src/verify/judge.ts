@@ -81,13 +81,7 @@ function judgeOne(check: Check, evidence: CheckEvidence, resolved: ResolvedClust
   const relevantHosts = all ? resolved.cluster.hosts.map((host) => host.name) : placed.map(({ instance }) => instance.host.name);
   const hosts = [...new Set(relevantHosts)];
   const absence = check.of === ANY_APPLICATION ? 'no application has been launched' : `no host has the ${roles.join(' or ')} role`;
-  if (hosts.length === 0) {
-    // After a failover or a restore, an application is missed before its first launch.
-    const everyHost = resolved.cluster.hosts.map(({ name }) => name);
-    const mayBeMissed = check.of === ANY_APPLICATION && check.needs.every(({ kind }) => kind === 'host');
-    const missed = mayBeMissed ? runJudge(check, { evidence, resolved, hosts: everyHost, placed }) : [];
-    return missed.length > 0 ? missed : [plainReport('skip', CLUSTER_FINDING_TARGET, absence, '')];
-  }
+  if (hosts.length === 0) return [plainReport('skip', CLUSTER_FINDING_TARGET, absence, '')];
   const singleRole = roles.length > 1 ? null : (roles.filter((role) => role !== 'hosts').find((role) => role !== ANY_APPLICATION) ?? null);
   const unread = findMissingEvidence(check.needs, evidence, hosts, placed, singleRole);
   const inconclusiveHosts = new Set(unread.flatMap((source) => (source.inconclusive && source.host !== null ? [source.host] : [])));

@@ -48,12 +48,12 @@ export function summarizeStreamingProblems(reports: readonly CheckReport[], fact
   const failed = streamingServices(facts, ({ state, isRetrying }) => state === 'failed' || isRetrying === true).map(
     ({ name, failure }) => `${name} keeps crashing (${failure?.split('\n')[0] ?? 'see its log'})`,
   );
-  if (failed.length > 0) return remedy`Streaming tier: ${formatList(failed, 2)}. Fix the cause, then run ${conditional(ops.launch)}.`;
+  if (failed.length > 0) return remedy`${formatList(failed, 2)}. Fix the cause, then run ${conditional(ops.launch)}.`;
   const stopped = streamingServices(facts, ({ state, isFinished }) => state === 'stopped' && isFinished !== true).map(({ name }) => name);
-  if (stopped.length > 0) return remedy`Streaming tier: not running: ${formatList(stopped, 3)}. To start them, run ${ops.launch}.`;
+  if (stopped.length > 0) return remedy`Not running: ${formatList(stopped, 3)}. To start them, run ${ops.launch}.`;
   const more = problems.length === 1 ? '' : `, and ${problems.length - 1} more`;
   const launchFixes = problems.some(({ commands }) => commands.some((command) => isLaunch(command) && !command.conditional));
-  return remedy`Streaming tier: ${worst.target}: ${worst.message}${more}. ${launchFixes ? remedy`To fix this, run ${ops.launch}.` : worst}`;
+  return remedy`${worst.target}: ${worst.message}${more}. ${launchFixes ? remedy`To fix this, run ${ops.launch}.` : worst}`;
 }
 
 export const isLaunch = ({ argv }: RemedyCommand): boolean => argv.join(' ') === 'fams-ops launch';

@@ -181,6 +181,7 @@ a_service() {
   if [ -n "$jvm" ] && [ "$replaced" = yes ] && [ ! -e "$jvm/bin/java" ]; then line removed-java "$1 $jvm"; fi
   if [ "$supervisor" != - ] && { [ "$restarts" != 0 ] || [ -e "$run.retry" ]; } && { read -r reason <"$run.exit"; } 2>/dev/null; then
     line last-exit "$1 $reason"
+    line exit-fields "$1 $(sed -n 2p "$run.exit" | cut -d ' ' -f 1,2)"
   fi
   if [ -n "$waits" ]; then
     line waits "$1 $waits"

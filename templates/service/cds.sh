@@ -63,14 +63,14 @@ has_memory() {
 
 # exited_with PATTERN: true if the last process had these options, and exited so. See record_exit in supervise.sh.
 exited_with() {
-  [ -e "$run" ] && grep -q "^it exited with status $1" "$service.exit" && [ -z "$(find "$run" -newer "$service.exit")" ]
+  [ -e "$run" ] && sed -n 2p "$service.exit" | grep -q "^$1" && [ -z "$(find "$run" -newer "$service.exit")" ]
 }
 
 options() {
   mkdir -p "$dir" || return
   ! exited_with '13[459] ' || touch "$dir/$component.crashed" || return
   # A JVM that refuses an option exits at once.
-  if [ -e "$dir/$component.crashed" ] || exited_with '1 after [0-2] s'; then
+  if [ -e "$dir/$component.crashed" ] || exited_with '1 [0-2] '; then
     rm -f "$run"
     return
   fi

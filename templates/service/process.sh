@@ -2,7 +2,7 @@
 
 read -r boot </proc/sys/kernel/random/boot_id
 # The second line of a supervisor's pid file; provision replaces a supervisor that has another. facts-services.sh has the same value.
-revision='revision 3'
+revision='revision 4'
 
 # process PID|self: sets $pid, $start (in ticks since boot) and $state from /proc; returns false if there is no such process.
 # The command name can contain spaces and parentheses, so everything up to the last ") " is dropped.

@@ -2,7 +2,7 @@
 # supervise.sh BASE COMPONENT: keeps one service running. Runs BASE/bin/COMPONENT.run as a child and restarts it whenever it exits, unless
 # it reports an error that only an operator can fix. service.sh starts this script detached from any terminal or login. Files in BASE/run:
 # - COMPONENT.retry: during the restart backoff, the time of the next start and how the last process exited
-# - COMPONENT.exit: how and why the last process exited by itself
+# - COMPONENT.exit: how and why the last process exited by itself, as a sentence, and then as STATUS SECONDS CAUSE
 # - COMPONENT.failing: why the service cannot start; present while the supervisor retries, until a process stays up
 # - COMPONENT.failed: why the supervisor has stopped retrying
 # - COMPONENT.waits: written by a child that must wait before it starts the service; contains the reason and is removed afterwards
@@ -245,7 +245,9 @@ record_exit() {
     *) cause=$(last_error) ;;
   esac
   ended="it exited $(how) after $lived s${cause:+: $cause}"
-  put exit "$ended"
+  record=$(printf '%s\n%s' "$ended" "${status:--} $lived $cause")
+  # A full disk has no room for a second file, and the record of an earlier exit would name the wrong cause.
+  put exit "$record" || printf '%s\n' "$record" >"$run.exit"
   if [ "$lived" -lt "$long_life" ] && [ "${status:-$killed}" != "$killed" ]; then
     early=$((early + 1))
     [ "$lived" -le "$longest_early" ] || longest_early=$lived

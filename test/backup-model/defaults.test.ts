@@ -7,49 +7,16 @@ import { commitManifest, openBackup } from '../../src/features/backup/live/direc
 import type { TopicCopy } from '../../src/features/backup/model/manifest.js';
 import { encodeContent } from '../../src/wire/kafka-4/batch-builder.js';
 import { decodeContent } from '../../src/wire/kafka-4/raw-batch.js';
-import { memoryCheckpointOf } from '../support/applications/memory-checkpoint.js';
-import { checkpointLocationOf, emptyHost, type MemoryHost } from '../support/applications/memory-host.js';
-import { ModelLauncher } from '../support/applications/model-launcher.js';
 import { Commands, type RestoreFlags } from './commands.js';
-import { DAY, HOUR, MemoryCluster, type MemoryTopic } from './memory-cluster.js';
+import { DAY, HOUR, MemoryCluster } from './memory-cluster.js';
+import { declareApplication, launch, newHost } from './counting-application.js';
 import { readableOf } from './records.js';
+import { topicOf, valuesOf, write } from './topic-values.js';
 
 const FLAGS = { topics: [], exclude: [], keepMs: null, checkEveryMs: null, allowDataLoss: false };
 let dir: string;
 let east: MemoryCluster;
 let commands: Commands;
-
-const topicOf = (cluster: MemoryCluster, name: string): MemoryTopic => cluster.topics.get(name) ?? assert.fail(`${name} does not exist`);
-const valuesOf = (cluster: MemoryCluster, name: string): readonly (string | null)[] =>
-  readableOf(topicOf(cluster, name)).map(({ id }) => id);
-
-function write(cluster: MemoryCluster, name: string, values: readonly string[], time = cluster.now, headers: readonly string[] = []): void {
-  const { partitions } = cluster.topics.get(name) ?? cluster.createTopic(name, 1, {});
-  for (const text of values) {
-    const value = Buffer.from(text);
-    partitions[0]?.append(
-      [{ time, content: encodeContent({ key: value, value, headers: headers.map((key) => ({ key, value })) }) }],
-      'plain',
-    );
-  }
-}
-
-const newHost = (): MemoryHost => emptyHost(checkpointLocationOf('fams', false));
-
-const declareApplication = (on: Commands, host: MemoryHost): void => {
-  on.applications = (send) => [memoryCheckpointOf(host, { send, mistranslate: undefined, onDownload: () => undefined })];
-};
-
-/** Lets the application count the records of `orders`. */
-function launch(host: MemoryHost, cluster: MemoryCluster): void {
-  const topic = topicOf(cluster, 'orders');
-  const partitions = topic.partitions.map((log) => ({
-    start: log.start,
-    end: log.end,
-    records: log.readable().map(({ offset }) => ({ offset, id: String(offset) })),
-  }));
-  expect(new ModelLauncher().launch(host, { topics: [{ ...topic, partitions }], hasGroupOffsets: false }, [100, 100])).toBeNull();
-}
 
 function useCluster(cluster: MemoryCluster): void {
   east = cluster;

@@ -43,8 +43,7 @@ async function backUpAndTrim(): Promise<void> {
 const notesOf = async (flags: RestoreFlags = {}, name = topic): Promise<string> => (await world.probe(name, flags)).notes.join('\n');
 const restoreInPlace = (): ReturnType<World['commands']['restore']> => world.commands.restore(world.cluster, { topics: [topic] });
 
-function removeManifest(): void {
-  const { path } = world.commands.directory;
+function removeManifest({ path } = world.commands.directory): void {
   for (const name of readdirSync(path)) if (name.startsWith('manifest-')) rmSync(join(path, name));
 }
 

@@ -90,7 +90,9 @@ describeCluster(
       await bed.user(1, ['tee', '/home/fams/share.properties'], { input: readFileSync(file, 'utf8') });
       await faults.adminTool(1, 'kafka-configs.sh', '--alter', '--group', 'workers', '--add-config', 'share.auto.offset.reset=earliest');
       const login = ['--bootstrap-server', `${bed.address(1)}:9093`, '--command-config', '/home/fams/share.properties'];
-      expect(await faults.tool(1, 'kafka-console-share-consumer.sh', ...login, ...firstTwo)).toContain('before\nstopped');
+      expect(
+        await faults.tool(1, 'kafka-run-class.sh', 'org.apache.kafka.tools.consumer.ConsoleShareConsumer', ...login, ...firstTwo),
+      ).toContain('before\nstopped');
     });
 
     it('a query that could not be recognized again is refused, and the previous version goes on', async () => {

@@ -1,8 +1,6 @@
 // One simulated cluster: logs, configs, ACLs, groups, and MirrorMaker 2 on its workers. Every call lets the world move on.
 import { CHECKPOINTS_TOPIC, MIRROR_TOPICS } from '../../src/features/mirror/model/names.js';
 import type { PairMember, RecordDigest, MemberState } from '../../src/features/mirror/model/member.js';
-import { aclsWithout } from '../../src/features/mirror/model/acls.js';
-import { MIRROR_READER } from '../../src/features/mirror/model/claims.js';
 import { AppError } from '../../src/errors/app-error.js';
 import type { Acl } from '../../src/model/acls.js';
 import type { Cluster, Topic } from '../../src/model/cluster.js';
@@ -13,17 +11,12 @@ import { partitionName, type PartitionId } from '../../src/model/plan/replicas.j
 import type { TopicAlteration } from '../../src/model/kafka-admin.js';
 import type { OpenTransaction } from '../../src/model/transactions.js';
 import { digestOf, Log, type Readable } from './log.js';
+import { PROCESSORS } from './processors.js';
 import { MirrorMaker } from './mirror-maker.js';
 
 type Config = Topic['config'];
 
 export const APPLICATION = 'User:shop';
-
-/** Stream processors that read `orders`. `mirror.topics` does not select their changelogs. */
-export const PROCESSORS = [
-  { group: 'sums', changelog: 'sums-by-user-changelog' },
-  { group: 'quix', changelog: 'changelog__quix--orders--default' },
-] as const;
 
 export const grant = (principal: string, operation: string, resourceName = 'orders'): Acl => ({
   principal,
@@ -151,22 +144,6 @@ export class SimulatedCluster {
         (acl.patternType === 'Prefixed' ? name.startsWith(acl.resourceName) : [name, '*'].includes(acl.resourceName)),
     );
     return matching.length > 0 && matching.every(({ permission }) => permission === 'Allow');
-  }
-
-  /** The brokers start without fams-ops, and do what Fence.java does. */
-  boot(): void {
-    this.isUp = true;
-    const { peer, stored, peerConfig } = this;
-    if (peer?.isUp !== true || stored?.role !== 'primary' || peerConfig?.includes(`"${peer.password}"`) !== true) return;
-    const claimOf = ({ acls }: SimulatedCluster): number =>
-      Math.max(0, ...acls.map(({ resourceName }) => Number(/^fams-ops-took-over-(\d+)$/.exec(resourceName)?.[1] ?? 0)));
-    const claimed = claimOf(peer);
-    if (!peer.may(MIRROR_READER, 'Describe', 'kafka-cluster', 'Cluster') || claimed <= Math.max(stored.epoch, claimOf(this))) return;
-    const denials = this.acls
-      .filter(({ principal, operation }) => principal === MIRROR_READER && operation === 'Read')
-      .map((acl) => ({ ...acl, principal: 'User:*', permission: 'Deny', operation: 'Write' }));
-    const mark = { ...grant(MIRROR_READER, 'Describe', `fams-ops-superseded-${claimed}`), patternType: 'Literal' };
-    this.acls.push(...aclsWithout([mark, ...denials], this.acls));
   }
 
   commit(group: string, partition: PartitionId, offset: number): void {

@@ -2,7 +2,8 @@
 import type { ConsumerGroupType } from '../../src/model/groups.js';
 import { partitionName } from '../../src/model/plan/replicas.js';
 import { aclsWithout } from '../../src/features/mirror/model/acls.js';
-import { APPLICATION, grant, type PROCESSORS, type SimulatedCluster } from './cluster.js';
+import { APPLICATION, grant, type SimulatedCluster } from './cluster.js';
+import type { PROCESSORS } from './processors.js';
 import { liveKeysOf, Log, marker, type Entry } from './log.js';
 import type { World } from './world.js';
 

@@ -2,9 +2,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { IS_FULL_RUN } from '../support/runner/full-run.js';
-import { PROCESSORS } from './cluster.js';
 import { GROUPS, OUTAGES, TOPICS } from './events.js';
-import { History, type Step } from './history.js';
+import { History } from './history.js';
+import { PROCESSORS } from './processors.js';
+import type { Step } from './step.js';
 
 const SEED = Number(process.env['MIRROR_MODEL_SEED'] ?? 1);
 const RUNS = Number(process.env['MIRROR_MODEL_RUNS'] ?? (IS_FULL_RUN ? 600 : 30));

@@ -1,29 +1,17 @@
 // Runs a history of commands and of the events around them, and judges each result against what the two simulated clusters hold.
 import assert from 'node:assert/strict';
 import type { FailoverReport } from '../../src/features/mirror/flows/failover/decision.js';
-import { MIRROR_READER } from '../../src/features/mirror/model/claims.js';
 import { AppError } from '../../src/errors/app-error.js';
 import { partitionName } from '../../src/model/plan/replicas.js';
-import { PROCESSORS, type SimulatedCluster } from './cluster.js';
-import { applyEvent, GROUP_TYPES, setUpTopics, type WorldEvent } from './events.js';
+import { bootBoth } from './boot.js';
+import type { SimulatedCluster } from './cluster.js';
+import { applyEvent, GROUP_TYPES, setUpTopics } from './events.js';
 import type { Report } from './flows.js';
 import { liveKeysOf } from './log.js';
 import { Oracle } from './oracle.js';
+import { PROCESSORS } from './processors.js';
+import type { Step } from './step.js';
 import { succeed, World, type Fault } from './world.js';
-
-export type Step =
-  | WorldEvent
-  | { readonly kind: 'verify' | 'compare' }
-  /** The hosts of both clusters boot, and start their brokers. */
-  | { readonly kind: 'boot' }
-  /** The primary is down, or only SSH to it, or SSH and the link to the standby. */
-  | { readonly kind: 'source-lost'; readonly lost: 'primary' | 'ssh' | 'network' | 'frozen' }
-  | { readonly kind: 'provision'; readonly onStandby: boolean; readonly fault: Fault | null }
-  /** Starts the standby or the old primary, if it is down. */
-  | { readonly kind: 'start'; readonly killedAfter: number | null }
-  | { readonly kind: 'failover'; readonly fault: Fault | null }
-  /** Removes the key and provisions one cluster, then puts the key into one inventory and provisions that. */
-  | { readonly kind: 'move-key'; readonly removesOnStandby: boolean; readonly addsOnStandby: boolean };
 
 const MIRROR_TOPICS = ['orders*'];
 
@@ -68,7 +56,8 @@ export class History extends Oracle {
         if (!this.standby.isUp) await world.start(this.standby, step.killedAfter);
         return;
       case 'boot':
-        return this.boot();
+        if (bootBoth(this.world, this.live, this.standby)) this.count('old primary fenced');
+        return;
       case 'failover':
         return this.failOver(step.fault);
       case 'source-lost':
@@ -88,20 +77,6 @@ export class History extends Oracle {
 
   private heal(): void {
     applyEvent({ kind: 'heal' }, this.world, this.live);
-  }
-
-  private boot(): void {
-    const { world, live, standby } = this;
-    const writable = (cluster: SimulatedCluster): readonly string[] =>
-      [...cluster.topics.keys()].filter((one) => world.isWritable(cluster, one));
-    const before = writable(live);
-    for (const cluster of [live, standby, live]) cluster.boot();
-    assert.deepEqual(writable(live), before, 'a boot has blocked the live cluster');
-    if (standby.stored?.role !== 'primary' || live.stored?.role !== 'primary' || standby.peerConfig === null || live.password === null)
-      return;
-    const copied = writable(standby).filter((topic) => standby.may(MIRROR_READER, 'Read', topic));
-    assert.deepEqual(copied, [], 'the old primary accepts writes after its boot');
-    this.count('old primary fenced');
   }
 
   private async verify(comparesWhole: boolean): Promise<void> {

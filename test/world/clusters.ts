@@ -8,7 +8,7 @@ import type { Cluster } from '../../src/model/cluster.js';
  * `kraft`: Kafka 4 with KRaft controllers, without Spark.
  * `loose`: min.insync.replicas is 1, so it never prevents a stop.
  */
-export type Shape = 'one' | 'three' | 'five' | 'tight' | 'loose' | 'kraft';
+export type Shape = 'one' | 'three' | 'five' | 'tight' | 'loose' | 'kraft' | 'apart';
 
 const HOSTS: Readonly<Record<Shape, string>> = {
   loose: '[10.0.0.1, 10.0.0.2, 10.0.0.3]',
@@ -16,6 +16,10 @@ const HOSTS: Readonly<Record<Shape, string>> = {
   kraft: '[10.0.0.1, 10.0.0.2, 10.0.0.3]',
   one: '[10.0.0.1]',
   three: '[10.0.0.1, 10.0.0.2, 10.0.0.3]',
+  apart: `
+  - { address: 10.0.0.1, roles: [zookeeper, kafka] }
+  - { address: 10.0.0.2, roles: [zookeeper, kafka] }
+  - { address: 10.0.0.3, roles: [zookeeper, kafka, spark-master, spark-worker, producer, calculator] }`,
   five: `
   - { name: a, address: 10.0.0.1, roles: [zookeeper, kafka, spark-master, spark-worker, calculator] }
   - { name: b, address: 10.0.0.2, roles: [zookeeper, kafka, spark-worker] }

@@ -1,4 +1,5 @@
 // One seed: a cluster goes through several commands with faults. After each it must converge, and a further run must be a no-op.
+import { checkHealthThroughout } from './health.js';
 import { AppError } from '../../src/errors/app-error.js';
 import type { HostName } from '../../src/model/cluster.js';
 import { requireSuccess, processesOf, runToEnd, describeEnd } from './postconditions.js';
@@ -25,7 +26,7 @@ export interface Trial {
 export type ChapterName = RequestName | 'roll' | 'foreign' | 'risky restart' | 'immediate rerun' | 'lock race' | 'overtaken';
 
 /** `grow` is a trial of its own, because it starts with one host. */
-type TrialPart = ChapterName | 'grow';
+type TrialPart = ChapterName | 'grow' | 'health';
 
 const CHAPTERS: readonly [ChapterName, ...ChapterName[]] = [
   'provision',
@@ -54,7 +55,7 @@ const CHAPTERS: readonly [ChapterName, ...ChapterName[]] = [
 ];
 
 export function chapterNamed(name: string): TrialPart {
-  const known: readonly TrialPart[] = [...new Set(CHAPTERS), 'overtaken', 'grow'];
+  const known: readonly TrialPart[] = [...new Set(CHAPTERS), 'overtaken', 'grow', 'health'];
   const chapter = known.find((candidate) => candidate === name);
   if (chapter === undefined) throw new Error(`unknown chapter "${name}"; expected one of: ${known.join(', ')}`);
   return chapter;
@@ -78,7 +79,9 @@ export interface TrialFilter {
 
 export async function runTrial(seed: number, { chapters = CHAPTERS, shape = shapeOf(seed) }: TrialFilter = {}): Promise<Trial> {
   if (shape === 'kraft') await generatePki();
-  const [first, ...others] = chapters.filter((name) => name !== 'grow');
+  if (chapters.includes('health'))
+    return runScenario(new Simulation(seed % 2 === 0 ? 'apart' : 'three', seed), seed, checkHealthThroughout);
+  const [first, ...others] = chapters.filter((name) => name !== 'grow' && name !== 'health');
   if (first === undefined) return runGrowth(new GrowingSimulation(growthOf(seed, shape === 'kraft'), seed), seed);
   return runScenario(new Simulation(shape, seed), seed, async (sim) => {
     const { random } = sim.world;

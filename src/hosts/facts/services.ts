@@ -65,7 +65,7 @@ export function parseServiceFacts(
   );
 }
 
-type FailureFacts = Pick<ServiceFacts, 'failure' | 'lastExit' | 'isRetrying' | 'attemptPid'>;
+type FailureFacts = Pick<ServiceFacts, 'failure' | 'lastExit' | 'exit' | 'isRetrying' | 'attemptPid'>;
 
 /** Returns a lookup of a service's failures and retries by service index. */
 function parseFailures(records: ParsedScriptOutput): (service: number) => FailureFacts {
@@ -75,11 +75,14 @@ function parseFailures(records: ParsedScriptOutput): (service: number) => Failur
   const failing = records.numbered('failing');
   const attempts = records.numbered('attempt');
   const lastExits = records.numbered('last-exit');
+  const exits = records.numbered('exit-fields');
   return (i) => {
+    const [status, seconds = null] = (exits.get(i) ?? '').split(' ').map(numberOrNull);
     const attemptPid = numberOrNull(attempts.get(i));
     return {
       failure: failures.get(i)?.toString('utf8').trim() ?? waits.get(i) ?? retryReason(retries.get(i), failing.get(i)),
       ...(lastExits.has(i) && { lastExit: lastExits.get(i) ?? '' }),
+      ...(seconds !== null && { exit: { status: status ?? null, seconds } }),
       ...(failing.has(i) && { isRetrying: true }),
       ...(attemptPid !== null && { attemptPid }),
     };

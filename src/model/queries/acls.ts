@@ -20,6 +20,7 @@ const REQUIRED_OPERATIONS = [
   { key: 'manage', on: 'topic', operations: MANAGE_OPERATIONS },
   { key: 'groups', on: 'group', operations: ['read'] },
   { key: 'ownedGroups', on: 'group', operations: ['read', 'delete'] },
+  { key: 'configuredGroups', on: 'group', operations: ['alterConfigs'] },
   { key: 'transactions', on: 'transactions', operations: ['describe', 'write'] },
   { key: 'describedTopics', on: 'topic', operations: DESCRIBE_OPERATIONS },
   { key: 'describedGroups', on: 'group', operations: DESCRIBE_OPERATIONS },

@@ -1,5 +1,7 @@
 // Keeps the deployment record. An instance is added before it starts, and forgotten only once a `launch` or `destroy` has removed it.
 import type { ApplyContext } from '../../apply/context.js';
+import { writeFiles } from '../../apply/executors/script-results.js';
+import type { LiveCluster } from '../../model/live.js';
 import { fileAction, writeUnplannedFiles } from '../../apply/release-file.js';
 import { AppError } from '../../errors/app-error.js';
 import type { Cluster, Host } from '../../model/cluster.js';
@@ -7,7 +9,13 @@ import type { DeploymentTier } from '../../model/component.js';
 import { deploymentName, isDeployed, type Deployment, type DeploymentRecord } from '../../model/deployments.js';
 import type { Stage } from '../../model/plan/action.js';
 import type { Consequence } from '../../model/plan/consequence.js';
-import { deploymentRecordPath, formatDeploymentRecord, isQuorumMajority, isStreamingComponent } from '../../plan/deployment-record.js';
+import {
+  deploymentRecordPath,
+  formatDeploymentRecord,
+  isQuorumMajority,
+  isStreamingComponent,
+  withCarried,
+} from '../../plan/deployment-record.js';
 import { baseDirOf } from '../../service-files/paths.js';
 import { formatList } from '../../util/text.js';
 import type { ClusterObservation } from '../observe.js';
@@ -48,7 +56,7 @@ function removedBy(plan: DeploymentPlan, run: Scope): readonly Deployment[] {
   );
 }
 
-const hasConfDir = (host: Host, { observation: { resolved, facts } }: DeploymentPlan): boolean =>
+const hasConfDir = (host: Host, { observation: { resolved, facts } }: Pick<DeploymentPlan, 'observation'>): boolean =>
   facts.get(host.name)?.dirs[`${baseDirOf(resolved.cluster, host)}/conf`]?.kind === 'dir';
 
 export interface RecordChange {
@@ -127,7 +135,8 @@ export async function withDeploymentsRecorded<T>(
   if (record.damaged.length > 0 && !isLaunch) return work();
   const copies = new RecordCopies(plan.observation, context);
   const [started, removed] = [startedBy(plan, run), removedBy(plan, run)];
-  const added = started.filter(({ component, host }) => !isDeployed(record, component, host));
+  const own = { deployments: record.deployments.filter(({ isCarried }) => isCarried !== true) };
+  const added = started.filter(({ component, host }) => !isDeployed(own, component, host));
   const installed = cluster.hosts.filter((host) => hasConfDir(host, plan) && !isDestroyed(host.name, run));
   let deployments = [...record.deployments, ...added];
   await copies.store(deployments, installed, run);
@@ -145,6 +154,35 @@ export async function withDeploymentsRecorded<T>(
     const fresh = cluster.hosts.filter((host) => changed.has(host.name) && !hasConfDir(host, plan) && !isDestroyed(host.name, run));
     await copies.store(deployments, [...installed, ...fresh], run);
   }
+}
+
+/**
+ * Makes the health checks expect what the source of a restore had launched. Call it under the cluster lock.
+ * @throws AppError COMMAND_FAILED unless a majority has stored it
+ */
+export async function carryDeployments(
+  components: readonly string[],
+  { resolved, facts, live }: DeploymentPlan['observation'] & { readonly live: LiveCluster },
+): Promise<void> {
+  if (components.length === 0) return;
+  const { cluster, deploymentRecord: record } = resolved;
+  const deployments = withCarried(record.deployments, components, cluster);
+  if (deployments.length === record.deployments.length || record.damaged.length > 0) return;
+  const text = formatDeploymentRecord({ sequence: record.sequence + 1, deployments });
+  const write = async (host: Host): Promise<boolean> => {
+    const context = { session: live.session(host.name), base: baseDirOf(cluster, host), bundles: {}, signal: live.signal };
+    return (await writeFiles(context, [{ path: deploymentRecordPath(cluster, host), mode: '644', text }])).result !== 'failed';
+  };
+  const hosts = cluster.hosts.filter((host) => hasConfDir(host, { observation: { resolved, facts } }));
+  const results = await Promise.all(hosts.map((host) => write(host).catch(() => false)));
+  const failed = hosts.filter((_, i) => results[i] !== true);
+  if (
+    !isQuorumMajority(
+      hosts.filter((host) => !failed.includes(host)),
+      cluster,
+    )
+  )
+    throw notRecorded(failed);
 }
 
 const notRecorded = (hosts: readonly Host[]): AppError =>

@@ -43,7 +43,8 @@ function judgeDeployment(deployment: Deployment, resolved: ResolvedCluster, fact
   const declaredOn = instancesOf(resolved, component).map((instance) => instance.host.name);
   const isCurrent = oldInventory === undefined;
   const isMoving = isCurrent && isApplication(component) && declaredOn.length > 0;
-  if (declaredOn.includes(host) || isMoving || isSuspendedRole(component, cluster, facts)) return null;
+  const isDeclined = isCurrent && deployment.isCarried === true;
+  if (declaredOn.includes(host) || isMoving || isDeclined || isSuspendedRole(component, cluster, facts)) return null;
   const target = deploymentName(deployment);
   if (!cluster.hosts.some(({ name }) => name === host)) return unknown(target, 'was launched on a host that this inventory lacks', FIX);
   const own = facts.get(host);

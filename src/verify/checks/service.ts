@@ -14,6 +14,7 @@ import {
   check,
   facts,
 } from '../../model/checks/check.js';
+import { isCrashLooping, SLOW_LOOP_SECONDS, uptimeSecondsOf } from '../../model/queries/crash-loops.js';
 import { isApplication } from '../../model/queries/applications.js';
 import type { Unprovisioned } from '../../model/unprovisioned.js';
 import { formatList, pluralize } from '../../util/text.js';
@@ -30,6 +31,9 @@ const LIMITS = { recentMinutes: 15, warnRestarts: 2, steadySeconds: 30 };
 
 /** All streaming services share this remedy text, so that the output can group their findings. */
 export const RELAUNCH_REMEDY = remedy`Run ${ops.launch} to start it again. If you no longer need it, remove its role from the hosts in the inventory.`;
+
+/** The exit status after SIGKILL. */
+const KILLED_STATUS = 137;
 
 export const hostService = check({
   id: 'host.service',
@@ -127,9 +131,10 @@ function judgeService(placed: PlacedInstance, host: HostFacts, limits: typeof LI
   const target = `${host.host}/${component}`;
   const service = host.services[component];
   // The log of a process that was killed says nothing of it.
-  const logs = /signal (SIG)?KILL/.test(service?.lastExit ?? '')
-    ? remedy`Unless somebody has killed it, the host ran out of memory: look for the OOM killer with ${forHost(host.host, reads('dmesg -T | grep -i oom'))} as root, and check ${ops.logs(component, host.host)}`
-    : remedy`Check ${ops.logs(component, host.host)}`;
+  const logs =
+    service?.exit?.status === KILLED_STATUS
+      ? remedy`Unless somebody has killed it, the host ran out of memory: look for the OOM killer with ${forHost(host.host, reads('dmesg -T | grep -i oom'))} as root, and check ${ops.logs(component, host.host)}`
+      : remedy`Check ${ops.logs(component, host.host)}`;
   if (service === undefined || service.state === 'absent')
     return warn(target, 'absent', 'is not installed', remedy`Run ${ops[deployCommandOf(component)]}.`);
   if (service.isFinished === true) return ok(target, 'finished', 'has finished');
@@ -174,9 +179,7 @@ function judgeService(placed: PlacedInstance, host: HostFacts, limits: typeof LI
   return ok(target, 'running', `${since}; it crashed earlier and was ${times}${because}`);
 }
 
-/** Uptime is computed from the host's own clock. An unknown start time counts as a recent crash. */
-function crashedRecently({ restarts, startedAt }: ServiceFacts, { clockMs }: HostFacts, limits: typeof LIMITS): boolean {
-  const uptimeSeconds = startedAt === null ? 0 : (clockMs - Date.parse(startedAt)) / 1000;
-  const isCrashLooping = restarts >= limits.warnRestarts && uptimeSeconds <= limits.recentMinutes * 60;
-  return isCrashLooping || uptimeSeconds <= limits.steadySeconds;
+function crashedRecently(service: ServiceFacts, host: HostFacts, limits: typeof LIMITS): boolean {
+  const loop = { restarts: limits.warnRestarts, steadySeconds: limits.recentMinutes * 60, longestRunSeconds: SLOW_LOOP_SECONDS };
+  return isCrashLooping(service, host, loop) || uptimeSecondsOf(service, host) <= limits.steadySeconds;
 }

@@ -119,6 +119,6 @@ export function memoryCheckpointOf(host: MemoryHost, connection: HostConnection)
     next: site,
     markOutdated: () => send(markOutdated).then(() => true),
     // The other hosts record it, so it needs no connection to this one.
-    countFailover: () => Promise.resolve(markOutdated()),
+    countFailover: () => Promise.resolve().then(markOutdated),
   };
 }

@@ -30,7 +30,7 @@ describe('a restore into spark.storage', () => {
     for (const batch of [0, 1]) write(`${dir}/q/offsets/${batch}`, 'v1\n{}\n{"orders":{"0":1}}');
     write(`${dir}/q/commits/0`, '');
     expect((await application.backup()).missing).toEqual([]);
-    const plan = application.planRestore({ sleep: () => Promise.resolve(write(`${dir}/${file}`, '1')) });
+    const plan = application.planRestore({ sleep: () => Promise.resolve().then(() => write(`${dir}/${file}`, '1')) });
     if (isRefused) await expect(plan).rejects.toMatchObject({ code: 'RISK_REFUSED' });
     else expect(await plan).toMatchObject([{ checkpoint: 'restored' }]);
   });

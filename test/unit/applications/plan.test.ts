@@ -123,7 +123,7 @@ it('an application that never ran on its new host can return to the host that wa
   const facts = new Map(hosts.map((host) => [host.host, host]));
   const deployed = totalsOf(resolved, facts);
   const assigned = { reachable: [HOSTS[1]], includesLostHost: false };
-  expect(planCheckpointMove(deployed, resolved.cluster, facts, assigned)).toEqual({ actions: [], refusals: [] });
+  expect(planCheckpointMove(deployed, resolved, facts, assigned)).toEqual({ actions: [], refusals: [] });
   expect(deployed.activeElsewhere).toEqual([]);
 });
 
@@ -132,7 +132,7 @@ it.each([
   [{ type: 'java', file: 'counts.jar' }, false],
 ])('a reset of %j deletes its offsets: %s', (keys, deletesOffsets) => {
   const resolved = resolvedWith(keys);
-  const { stages } = decideReset('totals', { resolved, facts: provisioned(resolved) });
+  const { stages } = decideReset(['totals'], { resolved, facts: provisioned(resolved) });
   expect(stages.flatMap(({ actions }) => actions).filter(({ kind }) => kind === 'application-reset')).toMatchObject([{ deletesOffsets }]);
 });
 

@@ -36,7 +36,9 @@ describe.each(SHELLS)('%s', { timeout: 120_000 }, (shell) => {
       running.stdin.end();
       return running;
     };
-    onTestFinished(async () => void (await stop()));
+    onTestFinished(async () => {
+      await stop();
+    });
     const commits = (): number => sizeOf(env.COMMITS);
     await expect.poll(commits, POLL).toBeGreaterThan(0);
     return { commits, stop };

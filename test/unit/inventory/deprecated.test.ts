@@ -27,7 +27,7 @@ interface Released {
   readonly hostChecks: readonly string[];
 }
 
-const LISTS = ['hosts', 'topics', 'users', 'plugins', 'extra', 'connectors', 'applications'];
+const LISTS = ['hosts', 'topics', 'users', 'plugins', 'extra', 'connectors', 'applications', 'notify'];
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 const released = JSON.parse(read('./released.json')) as Released;

@@ -4,7 +4,7 @@ import { digestOf } from '../../../src/features/mirror/flows/member/digest.js';
 import { RECORDS_CONNECTOR } from '../../../src/features/mirror/model/names.js';
 import { formatMirrorRecord, parseMirrorRecord } from '../../../src/features/mirror/model/record.js';
 import { isRepartitionTopic } from '../../../src/model/queries/topics.js';
-import { PROCESSORS } from '../../mirror-model/cluster.js';
+import { PROCESSORS } from '../../mirror-model/processors.js';
 import { applyEvent } from '../../mirror-model/events.js';
 import { expectRefusal, idleWorld, intercept, ORDERS } from '../../mirror-model/fixtures.js';
 import { succeed, type World } from '../../mirror-model/world.js';

@@ -3,6 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { boot } from '../../mirror-model/boot.js';
 import { inventoriesMirroring } from '../../../src/features/mirror/flows/peer.js';
 import { takeoverAclsIn } from '../../../src/features/mirror/model/fence.js';
 import { AppError } from '../../../src/errors/app-error.js';
@@ -63,7 +64,7 @@ describe('the start of an old primary', () => {
 describe('an old primary that boots', () => {
   async function fencedWorld(): Promise<World> {
     const world = await afterTakeover();
-    world.east.boot();
+    boot(world.east);
     return world;
   }
   const takeoverAcls = ({ east, west }: World) => [east, west].flatMap(({ acls }) => takeoverAclsIn(acls));
@@ -76,7 +77,7 @@ describe('an old primary that boots', () => {
       if (world.ticks === after) continue;
       expect(takeoverAcls(world)).toEqual([]);
       await succeed(world.failover(world.east));
-      world.east.boot();
+      boot(world.east);
       world.assertNothingLost(world.east);
       break;
     }
@@ -90,8 +91,8 @@ describe('an old primary that boots', () => {
     expect(world.isWritable(east)).toBe(false);
     expect((await succeed(world.verify(east)))[0]?.message).toMatch(/^east denies writes because the other cluster has taken over/);
     expect(await world.failover(east, 'source-lost')).toMatchObject({ epoch: 3 });
-    west.boot();
-    east.boot();
+    boot(west);
+    boot(east);
     expect([world.isWritable(east), world.isWritable(west)]).toEqual([true, false]);
   });
 

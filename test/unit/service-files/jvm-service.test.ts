@@ -208,7 +208,8 @@ describe('fingerprint', () => {
       return fingerprintFiles(watched.map(({ path, text }) => ({ path, text: withoutComments(path, asReleased(text)) })));
     };
     expect(of('zookeeper')).toBe('31cb22a760aea0f34f56569185f6380f5b456fbd540446fd792dbf40e0399fd0');
-    expect(of('kafka')).toBe('30b187f1be49bb6d4a478842b2df7f8125d874d6e8852c4ef5d81128ad97a3ae');
+    // The brokers of 0.10.0 restart once, to flush each batch.
+    expect(of('kafka')).toBe('7ca2a578c56d828a39f61ad1de6785e0d099a876828377b38646cd456c2d04fb');
   });
 });
 

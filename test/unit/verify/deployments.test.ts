@@ -51,14 +51,14 @@ it('expects nothing before the first launch', () => {
 });
 
 it('misses the application, whether or not the inventory has it', () => {
-  expect(problemsOf(declared, copies(recordText(HOST)))).toEqual([`warn application.state ${TARGET}`]);
+  expect(problemsOf(declared, copies(recordText(HOST)))).toEqual([`crit application.state ${TARGET}`]);
   expect(problemsOf(undeclared, copies(recordText(HOST)))).toEqual([`crit host.deployments ${TARGET}`]);
 });
 
 it('misses one that a release without the record has launched', () => {
   const text = formatCodeRecord(new Map(), [{ name: 'totals', digest: '', by: '', checkout: '', git: null }]);
   expect(problemsOf(declared, (host) => ({ [codeRecordPath(declared, host)]: fileOf(text, 0o644) }))).toEqual([
-    `warn application.state ${TARGET}`,
+    `crit application.state ${TARGET}`,
   ]);
 });
 

@@ -176,4 +176,17 @@ export const DECISIONS: readonly Mutant[] = [
     reported: /was reported as deleted, but the controller still has it/,
     chapters: ['topics delete'],
   },
+  {
+    name: 'what should run is inferred from what is installed',
+    file: 'plan/deployment-record.ts',
+    functions: {
+      deploymentRecordOf: `(cluster, facts) => {
+        const record = original(cluster, facts);
+        const isInstalled = ({ host, component }) => (facts.get(host)?.services[component]?.state ?? 'absent') !== 'absent';
+        return { ...record, deployments: record.deployments.filter(isInstalled) };
+      }`,
+    },
+    chapters: ['health'],
+    reported: /^healthy .*although .* is down/,
+  },
 ];

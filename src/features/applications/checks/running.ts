@@ -1,5 +1,19 @@
 import type { Check, Finding } from '../../../model/check.js';
-import { changes, check, conditional, crit, facts, ok, ops, remedy, restartRemedy, warn } from '../../../model/checks/check.js';
+import {
+  asRootCause,
+  changes,
+  check,
+  conditional,
+  crit,
+  facts,
+  NO_REMEDY,
+  ok,
+  ops,
+  remedy,
+  restartRemedy,
+  unknown,
+  warn,
+} from '../../../model/checks/check.js';
 import type { Cluster } from '../../../model/cluster.js';
 import type { HostFacts, ServiceFacts } from '../../../model/facts.js';
 import { ANY_APPLICATION } from '../../../model/queries/applications.js';
@@ -9,7 +23,9 @@ import { formatList, pluralize } from '../../../util/text.js';
 import { checkpointRemedy, deletedRecordsRemedy, failingBatchRemedy, REASSIGN_REMEDY } from '../model/remedies.js';
 import type { ApplicationState, QueryState } from '../model/state.js';
 import { deployedApplicationsOf, type DeployedApplication } from '../plan/deployed.js';
-import { findAwaitingLaunch } from './awaiting-launch.js';
+import { impactOfState } from './impact.js';
+import type { ResolvedCluster } from '../../../model/resolved.js';
+import { isCrashLooping, FAST_LOOP_SECONDS } from '../../../model/queries/crash-loops.js';
 import { isTemporary } from '../model/places.js';
 import { judgeSchedule } from './schedule.js';
 import { mayFinish } from '../model/settings.js';
@@ -34,21 +50,30 @@ const applicationState = check({
   limits: STATE_LIMITS,
   transient: true,
   explain:
-    'Checks that each application of the inventory is running or has finished. It is critical if the application is in a crash loop ' +
-    '(crashLoopRestarts restarts, and up for less than steadySeconds), has not reported its state for silentSeconds, or is held back ' +
+    'Checks that each application of the inventory is running or has finished. It is critical if its host has lost it, or if it is in a crash loop ' +
+    '(crashLoopRestarts restarts, and up for less than steadySeconds, or than twice its last run of up to ten minutes), has not reported its state for silentSeconds, or is held back ' +
     'because its checkpoint is missing or does not fit the cluster. It warns if an update has failed, so that an earlier version runs, ' +
     'and if a failover or a restore has left the application to "fams-ops launch". On a standby, and before the first launch of a new ' +
     'cluster, the check is skipped. With every, a failed run is critical. A run that is overdueSeconds late is a warning, and critical ' +
     'after another interval.',
-  judge: ({ facts }, resolved, placed, limits) => {
-    const awaiting = findAwaitingLaunch(resolved, facts);
-    if (placed.length === 0) return awaiting;
-    return observed(deployedApplicationsOf({ ...resolved, placed }, facts)).map((one) => {
-      const finding = judgeService(one, limits) ?? judgeProcess(one, limits);
-      return finding.status === 'crit' ? finding : (awaiting.find(({ target }) => target === one.target) ?? finding);
-    });
-  },
+  impact: impactOfState,
+  judge: ({ facts }, resolved, placed, limits) =>
+    observed(deployedApplicationsOf({ ...resolved, placed }, facts)).map(
+      (one) => judgeExpectation(one, resolved) ?? judgeService(one, limits) ?? judgeProcess(one, limits),
+    ),
 });
+
+/** Null unless it should run, and only `launch` can bring it back. */
+function judgeExpectation(one: Observed, { deploymentRecord }: ResolvedCluster): Finding | null {
+  const { application, placed, host, service, target, activeElsewhere } = one;
+  const entry = deploymentRecord.deployments.find(({ component }) => component === placed.instance.component);
+  if (entry === undefined || service.state !== 'absent' || activeElsewhere.length > 0 || application.host !== host.host) return null;
+  const launch = remedy`Run ${ops.launch}.`;
+  const finding = entry.isCarried
+    ? warn(target, 'absent', 'has not been launched since the restore or the failover', launch)
+    : crit(target, 'absent', `was launched on ${entry.host}, and is not installed`, launch);
+  return asRootCause([target], finding);
+}
 
 /** The message of application.state for a crash loop; null without one. */
 export function crashLoopOf(deployed: DeployedApplication, { thresholds }: Cluster): string | null {
@@ -75,8 +100,8 @@ function judgeService(one: Observed, limits: typeof STATE_LIMITS): Finding | nul
   if (service.state === 'absent') return warn(target, 'absent', 'is not installed', remedy`Run ${ops.launch}.`);
   if (service.stoppedOnPurpose === true) return ok(target, 'stopped', 'was stopped intentionally');
   if (service.state === 'stopped') return crit(target, 'stopped', 'is not running', remedy`Start it with ${ops.start(component)}.`);
-  const uptimeMs = service.startedAt === null ? 0 : ageByHostClockMs(service.startedAt, host);
-  const isLooping = service.restarts >= limits.crashLoopRestarts && uptimeMs < limits.steadySeconds * 1000 && !hasCommitted(state);
+  const loop = { restarts: limits.crashLoopRestarts, steadySeconds: limits.steadySeconds, longestRunSeconds: FAST_LOOP_SECONDS };
+  const isLooping = isCrashLooping(service, host, loop) && !hasCommitted(state);
   const cause = service.lastExit ?? service.failure ?? 'its supervisor is about to start it';
   const general = remedy`Check ${ops.logs(component)}, fix the cause, then run ${conditional(ops.launch)}.`;
   const skip = failingBatchRemedy(
@@ -134,6 +159,7 @@ const applicationProgress = check({
   of: ANY_APPLICATION,
   needs: { facts },
   limits: PROGRESS_LIMITS,
+  impact: { crit: 'application-stalled' },
   explain:
     'Checks the structured streaming queries of each application. It is critical if records have been waiting for critSeconds, on top ' +
     'of the trigger interval, any maxTriggerDelay and twice the last batch time, without a batch being committed. It warns of a query that starts ' +
@@ -142,6 +168,8 @@ const applicationProgress = check({
     'consumer group.',
   judge: ({ facts }, resolved, placed, limits) =>
     observed(deployedApplicationsOf({ ...resolved, placed }, facts)).map((one) => {
+      if (one.state === null && one.service.state === 'running' && one.schedule === null)
+        return unknown(one.target, 'has not reported its queries', NO_REMEDY);
       const findings = (one.state?.queries ?? []).map((query) => judgeQuery(query, one, limits));
       const problem = findings.find(({ status }) => status === 'crit') ?? findings.find(({ status }) => status === 'warn');
       const unused = one.state?.state === 'running' ? one.state.unusedCheckpoint : undefined;

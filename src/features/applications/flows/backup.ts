@@ -1,6 +1,7 @@
 // The applications' part in `backup`: which checkpoints it saves, and what it says of the others.
 import type { CheckpointBackup, CheckpointSource, GroupReader } from '../../backup/flows/participants.js';
 import { AppError } from '../../../errors/app-error.js';
+import { applicationNameOf, isApplication } from '../../../model/queries/applications.js';
 import { isSelected, type TopicSelection } from '../../../model/queries/topic-patterns.js';
 import { afterMoves } from '../model/changes.js';
 import type { ApplicationCheckpoint, CheckpointCopy } from '../model/checkpoint.js';
@@ -40,6 +41,12 @@ export function checkpointSourcesOf(observed: ObservedHosts, kafka: GroupReader)
         ? sourceOf(checkpoint)
         : unreadable(name, `This inventory lacks it, and its settings on ${host} cannot be read`),
     );
+  }
+  // Without a source, the checkpoint of an application whose host has lost its files would expire like that of a removed one.
+  for (const { component, host, isCarried } of resolved.deploymentRecord.deployments) {
+    const name = applicationNameOf(component);
+    if (isApplication(component) && !sources.has(name) && isCarried !== true)
+      sources.set(name, unreadable(name, `It was launched on ${host}, and neither this inventory nor a host has it`));
   }
   return isStandby(observed) ? [...sources.keys()].map(onStandby) : [...sources.values()];
 }

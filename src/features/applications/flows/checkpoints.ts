@@ -28,7 +28,7 @@ import type { ResolvedCluster } from '../../../model/resolved.js';
 import { parseQueryReport } from '../model/queries.js';
 
 export interface ObservedHosts {
-  readonly resolved: Pick<ResolvedCluster, 'cluster' | 'mirror' | 'instances' | 'placed' | 'specs'>;
+  readonly resolved: Pick<ResolvedCluster, 'cluster' | 'mirror' | 'instances' | 'placed' | 'specs' | 'deploymentRecord'>;
   readonly facts: FactsByHost;
   readonly live: Pick<LiveCluster, 'session' | 'signal'>;
 }

@@ -35,7 +35,9 @@ export function otherCodeOf(resolved: ResolvedCluster, facts: FactsByHost, check
     const last = recorded.get(name);
     // Trying each directory as the repository's root spares a call to git.
     const isOwn = ['', ...ancestorsOf(program.main.path)].some((top) => hashOf(checkoutId, top) === last?.checkout);
-    const isOld = !isOwn && last?.superseded.includes(digestOf(one)) === true;
+    // After a failed update, the code that it was to replace runs.
+    const older = (last?.superseded ?? []).slice(0, one.rejection === null ? undefined : -1);
+    const isOld = !isOwn && last !== undefined && older.includes(digestOf(one));
     return [{ bundles: Object.fromEntries(bundles), reason: isOld ? `${last.by} launched newer code of ${name}` : null }];
   });
 }

@@ -1,7 +1,7 @@
 // applications reset: the only command that deletes a single checkpoint.
 import { AppError } from '../../../errors/app-error.js';
 import type { Cluster } from '../../../model/cluster.js';
-import { actionHead, type ActionReport, type Stage } from '../../../model/plan/action.js';
+import { actionHead, type Action, type ActionReport, type Stage } from '../../../model/plan/action.js';
 import { applicationComponentOf } from '../../../model/queries/applications.js';
 import { planStop, startStage } from '../../../plan/services.js';
 import { SKIP_UNREACHABLE } from '../../../run/connections.js';
@@ -24,18 +24,19 @@ export interface ResetResult {
   readonly notes: readonly string[];
 }
 
-export function resetApplication(options: FlowOptions & { readonly name: string }): Promise<Outcome<ResetResult>> {
-  const { name, env } = options;
+export function resetApplications(options: FlowOptions & { readonly names: readonly string[] }): Promise<Outcome<ResetResult>> {
+  const { env } = options;
+  const names = [...new Set(options.names)];
   const validate = (cluster: Cluster): void =>
     refuseUnknown(
       'application',
-      [name],
+      names,
       applicationsOf(cluster).map((one) => one.name),
     );
   const finish = ({ actions, notes }: ApplyResult, { cluster }: Run): Outcome<ResetResult> =>
     successOutcome(cluster.name, { changes: actions.filter(({ outcome }) => outcome === 'changed').length, actions, notes });
-  const decide = (observed: ClusterObservation): ReconcileDecision => decideReset(name, observed);
-  const spec = { command: 'applications reset', subject: [name], installs: null, validate, hostPolicy: SKIP_UNREACHABLE };
+  const decide = (observed: ClusterObservation): ReconcileDecision => decideReset(names, observed);
+  const spec = { command: 'applications reset', subject: names, installs: null, validate, hostPolicy: SKIP_UNREACHABLE };
   return withCommandRun(spec, options, (run) =>
     withParticipants(run, [{ executors: applicationExecutors(env) }], (current) =>
       reconcile(current, { decide, finish }, { allow: [], planOnly: false }),
@@ -46,7 +47,40 @@ export function resetApplication(options: FlowOptions & { readonly name: string 
 const sinkWarning = (name: string, output: string): string =>
   `${name} will be held as long as ${output}/_spark_metadata has the batches of its old checkpoint, because Spark would drop as many new ones. Move ${output} away, or give the query a new output directory`;
 
-export function decideReset(name: string, { resolved, facts }: Pick<ClusterObservation, 'resolved' | 'facts'>): ReconcileDecision {
+type Observed = Pick<ClusterObservation, 'resolved' | 'facts'>;
+
+export function decideReset(names: readonly string[], observed: Observed): ReconcileDecision {
+  const plans = names.map((name) => planReset(name, observed));
+  const components: readonly string[] = names.map(applicationComponentOf);
+  const reset: Stage = {
+    id: 'reset',
+    title: `Reset ${formatList(names)}`,
+    actions: plans.map(({ action }) => action),
+    width: 'all',
+    after: [],
+  };
+  return {
+    stages: [
+      ...planStop(observed.resolved, observed.facts, ({ component }) => components.includes(component), true),
+      reset,
+      ...plans.flatMap(({ start }) => start ?? []),
+    ],
+    notes: plans.flatMap(({ notes }) => notes),
+    warnings: plans.flatMap(({ warnings }) => warnings),
+    refusals: [],
+    confirmation: `${plans.map(({ effect }) => effect).join(' ')} Go ahead?`,
+  };
+}
+
+interface PlannedReset {
+  readonly action: Action;
+  readonly start: Stage | null;
+  readonly notes: readonly string[];
+  readonly warnings: readonly string[];
+  readonly effect: string;
+}
+
+function planReset(name: string, { resolved, facts }: Observed): PlannedReset {
   const deployed = deployedApplicationsOf(resolved, facts).find(({ application }) => application.name === name);
   if (deployed?.host?.host !== deployed?.application.host || deployed?.host === undefined)
     throw new AppError(
@@ -68,7 +102,6 @@ export function decideReset(name: string, { resolved, facts }: Pick<ClusterObser
     checkpoint,
     deletesOffsets,
   };
-  const reset: Stage = { id: 'reset', title: `Reset ${name}`, actions: [action], width: 'all', after: [] };
   // A reset often goes with an update, and the old version would begin the new checkpoint.
   const starts = runsPlannedFiles(placed, host) && deployed.rejection === null;
   const inUse = deployed.queries.filter(({ isUnused }) => !isUnused);
@@ -78,17 +111,13 @@ export function decideReset(name: string, { resolved, facts }: Pick<ClusterObser
     ...batchIdWarnings(inUse.map((query) => ({ ...query, batchId: -1 }))).map((warning) => `${name}: ${warning}`),
   ];
   return {
-    stages: [
-      ...planStop(resolved, facts, (instance) => instance.component === component, true),
-      reset,
-      ...(starts ? [startStage(component, [placed], [placed])] : []),
-    ],
+    action,
+    start: starts ? startStage(component, [placed], [placed]) : null,
     notes: [
       ...warnings,
       ...(starts ? [] : [`${name} is stopped, and its checkpoint is deleted when it next starts. Run "fams-ops launch".`]),
     ],
     warnings,
-    refusals: [],
-    confirmation: `This deletes the checkpoint ${formatList(locations, Infinity)}, ${effect}. Go ahead?`,
+    effect: `This deletes the checkpoint ${formatList(locations, Infinity)}, ${effect}.`,
   };
 }

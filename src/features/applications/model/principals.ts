@@ -15,6 +15,9 @@ export const applicationOfPrincipal = (principal: string): string | undefined =>
 /** The permissions of any client on a cluster without authentication. */
 const OPEN_ACCESS = { read: [], write: [], manage: ['*'], groups: ['*'], transactions: ['*'] } as const;
 
+/** The launcher notes in a config of this group whether the application has state; see StateMarker.java. */
+const markerGroupOf = (name: string): string => `fams-ops-state-of-${name}`;
+
 export function principalOf({ name, user, deployedAccess }: Application, { users }: Cluster, host: Host): KafkaUser {
   const access: KafkaUser = deployedAccess ?? users.find((one) => one.name === user) ?? { name, ...OPEN_ACCESS };
   return {
@@ -23,5 +26,6 @@ export function principalOf({ name, user, deployedAccess }: Application, { users
     // With this kind, the name is the principal.
     credential: { kind: 'generated-password' },
     groups: [...new Set([...access.groups, name])],
+    configuredGroups: [markerGroupOf(name)],
   };
 }

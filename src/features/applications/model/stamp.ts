@@ -10,6 +10,9 @@ export interface Stamp {
 
 export const AFTER_FAILOVER = 'failover';
 
+/** Lets the application start without the files that the operator has agreed to leave on its previous host. */
+export const formatFreshStamp = (location: string): string => `${location}\nfresh\n`;
+
 export function parseStamp(text: string | null): Stamp | null {
   const [location, start, moved] = text?.trim().split('\n') ?? [];
   return location === undefined ? null : { location, start, isMoved: moved !== undefined };

@@ -36,3 +36,12 @@ export const withoutApplicationsOnStandby = (cluster: Cluster, facts: FactsByHos
   applicationsOf(cluster).length > 0 && recordedMirrorOf(cluster, facts)?.record?.role === 'standby'
     ? withoutApplicationRoles(cluster)
     : cluster;
+
+const FIRST_EPOCH = 1;
+
+/** Follows from the role, so that no interrupted failover can leave the applications unexpected. */
+export function applicationsAfterFailover(cluster: Cluster, facts: FactsByHost): readonly string[] {
+  const record = applicationsOf(cluster).length > 0 ? recordedMirrorOf(cluster, facts)?.record : undefined;
+  const hasTakenOver = record?.role === 'primary' && record.epoch > FIRST_EPOCH;
+  return hasTakenOver ? applicationsOf(cluster).map(({ name }) => applicationComponentOf(name)) : [];
+}

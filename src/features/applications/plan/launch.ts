@@ -127,14 +127,15 @@ export function planHeldStarts(resolved: ResolvedCluster, facts: FactsByHost, na
 
 function planApplication(
   deployed: DeployedApplication,
-  { cluster }: ResolvedCluster,
+  resolved: ResolvedCluster,
   facts: FactsByHost,
   assignments: Assignments,
   env: Environment,
 ) {
+  const { cluster } = resolved;
   const secrets = planSecrets(deployed, cluster, env);
   const assigned = assignedHostsOf(deployed.application, cluster, facts, assignments);
-  const move = planCheckpointMove(deployed, cluster, facts, assigned);
+  const move = planCheckpointMove(deployed, resolved, facts, assigned);
   const requests = planRequests(deployed, cluster, facts, assigned);
   const notes = [...requests.notes, ...unfencedCopyNotes(deployed, cluster, assigned), ...changedKindNotes(deployed)];
   const warnings = [

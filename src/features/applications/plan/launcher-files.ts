@@ -86,6 +86,7 @@ export function clusterSettingsFile(subject: ApplicationOnHost): PlannedFile {
     checkpoint: checkpointOf(application, cluster, instance.host),
     workingDirectory: placeRootsOf(application, cluster, instance.host).work,
     ...(client && { advertised: cluster.hosts.flatMap(({ advertise }) => advertise?.host ?? []).join(',') }),
+    ...(application.state === 'cache' && { state: application.state }),
     drainMs: String(DRAIN_MS),
     ...(!usesSpark(application) && { clientJars: program.runtimeJars, programScript: programScriptPathOf(subject) }),
     jobsJar: program.jobsJar,

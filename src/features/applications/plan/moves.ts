@@ -14,7 +14,8 @@ import { applicationNameOf } from '../../../model/queries/applications.js';
 import { formatList } from '../../../util/text.js';
 import { findApplication, sharedStorageOf } from '../model/settings.js';
 import { sparkGenerationOf } from '../../streaming/index.js';
-import { AFTER_FAILOVER, formatStamp, type Stamp } from '../model/stamp.js';
+import type { ResolvedCluster } from '../../../model/resolved.js';
+import { AFTER_FAILOVER, formatFreshStamp, formatStamp, type Stamp } from '../model/stamp.js';
 
 interface UsedCheckpoint extends Stamp {
   readonly host: Host;
@@ -36,11 +37,13 @@ const usedCheckpointsOf = (name: string, cluster: Cluster, facts: FactsByHost): 
  * host then gets the stamp, so that the launcher does not start without it. A lost host takes its stamp with it, so the application counts as having had a checkpoint there.
  */
 export function planCheckpointMove(
-  { application: { name }, placed: { instance }, paths, checkpoint }: DeployedApplication,
-  cluster: Cluster,
+  deployed: DeployedApplication,
+  { cluster, deploymentRecord }: Pick<ResolvedCluster, 'cluster' | 'deploymentRecord'>,
   facts: FactsByHost,
   assigned: AssignedHosts,
 ): { readonly actions: readonly Action[]; readonly refusals: readonly AppError[] } {
+  const { application, placed, paths, checkpoint } = deployed;
+  const [{ name }, { instance }] = [application, placed];
   const used = usedCheckpointsOf(name, cluster, facts);
   const target = placeOf({ host: instance.host, location: checkpoint }, cluster);
   const left = used.find(
@@ -60,7 +63,23 @@ export function planCheckpointMove(
     ];
     return { actions: [], refusals: refusal('DATA_REFUSED', problem, { where: { file: cluster.file }, todo }) };
   }
-  if (used.length === 0 && !assigned.includesLostHost) return { actions: [], refusals: [] };
+  const stampWith = (text: string, summary: string): ReturnType<typeof planCheckpointMove> => {
+    const head = actionHead(instance.host.name, instance.component, 'file', paths.stamp);
+    return { actions: [{ ...head, summary, path: paths.stamp, text, mode: 0o600 }], refusals: [] };
+  };
+  const needsCheckpoint = `record that ${name} needs its checkpoint in ${checkpoint}`;
+  if (used.length === 0 && !assigned.includesLostHost) {
+    const previous = cluster.hosts.filter((host) => assigned.reachable.includes(host.name));
+    const textOn = (host: Host, file: 'state' | 'lastRunVersion'): string | null =>
+      textOnHost(facts.get(host.name), applicationPathsOf(name, cluster, host)[file]);
+    if (previous.some((host) => host.name !== instance.host.name && parseApplicationState(textOn(host, 'state') ?? '')?.written?.work))
+      return stampWith(formatFreshStamp(checkpoint), `record that ${name} may start without the files on its previous host`);
+    // The launcher of an earlier release has not told the cluster whether there was state on a host that is now empty.
+    const isAdopted = deploymentRecord.deployments.some((one) => one.component === instance.component && one.isAdopted);
+    return isAdopted && previous.some((host) => textOn(host, 'lastRunVersion') === null)
+      ? stampWith(formatStamp(checkpoint, undefined), needsCheckpoint)
+      : { actions: [], refusals: [] };
+  }
   const own = used.find(({ host }) => host.name === instance.host.name);
   const moved = isLocal({ host: instance.host, location: checkpoint }, cluster) ? lastStartOf(instance.host, used, assigned) : undefined;
   // Another storage can have a checkpoint from when the inventory last named it.
@@ -70,13 +89,7 @@ export function planCheckpointMove(
   const start = used.length > 0 && used.every((one) => one.start === AFTER_FAILOVER) ? AFTER_FAILOVER : (moved ?? relocated?.start);
   if (own?.location === checkpoint && (start === undefined || (start === own.start && own.isMoved === true)))
     return { actions: [], refusals: [] };
-  const text = formatStamp(checkpoint, start);
-  const head = actionHead(instance.host.name, instance.component, 'file', paths.stamp);
-  const summary = `record that ${name} needs its checkpoint in ${checkpoint}`;
-  return {
-    actions: [{ ...head, summary, path: paths.stamp, text, mode: 0o600 }],
-    refusals: [],
-  };
+  return stampWith(formatStamp(checkpoint, start), needsCheckpoint);
 }
 
 /**

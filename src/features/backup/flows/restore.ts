@@ -1,4 +1,5 @@
 // restore: writes the topics of a backup into the cluster, proves the result by reading it back, and restores the group offsets.
+import { carryDeployments } from '../../../run/reconcile/deployments.js';
 import { resolve } from 'node:path';
 import type { BackupWithPeers } from '../live/pair.js';
 import { sumOver } from '../model/manifest.js';
@@ -202,6 +203,7 @@ async function apply(
   );
   // Connector offsets are set before the final configs, because a rerun skips the connectors of a finished topic.
   await plan.feature.apply();
+  await carryDeployments(plan.deployments, target);
   const applications: RestoredApplication[] = [];
   for (const application of plan.applications) applications.push(await restoreApplication(application, options));
   const hotList = await restoreHotList(plan.topics, target);

@@ -139,6 +139,8 @@ export const manifestSchema = z.object({
   connectors: z.array(connectorSchema).optional(),
   /** The checkpoints of each application are in chronological order. */
   checkpoints: z.array(checkpointEntrySchema).optional(),
+  /** The components in the cluster's deployment record. */
+  deployments: z.array(z.string()).optional(),
   acls: z.array(aclSchema),
   quotas: z.array(z.object({ entity: z.record(z.string(), z.string().nullable()), values: z.record(z.string(), z.number().nullable()) })),
   /** Reasons why the backup is incomplete, including the `failures` of the current copies. */

@@ -19,3 +19,5 @@ export const withSecretKeys = ({ name, config, secretsEnv, secretFiles }: Connec
     ...Object.fromEntries(Object.entries({ ...secretsEnv, ...secretFiles }).map(([key, source]) => [key, `\${secret:${source}}`])),
   },
 });
+
+export const isTrue = (value: string | undefined): boolean => value?.trim().toLowerCase() === 'true';

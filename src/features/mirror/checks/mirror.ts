@@ -12,20 +12,20 @@ import { COMMON, judgeFault, judgeFlow, NO_PAIR, PROVISION, standbyFileOf } from
 const roleText = ({ name, record }: MemberStatus): string =>
   `${name} ${record === null ? 'has no role' : `is the ${record.role} of epoch ${record.epoch}`}`;
 
+const fencedFinding = ({ name, file }: MemberStatus, epoch: number | null): Finding =>
+  crit(
+    CLUSTER,
+    epoch,
+    `${name} denies writes because the other cluster has taken over, and is not its standby yet`,
+    remedy`Run ${ops.provision} once both clusters can be reached. If the other one is gone for good, run ${conditional(destroys('fams-ops failover --source-lost --allow data-loss -i', file))}.`,
+  );
+
 function judgeRoles({ own, peer, unfinished, isRemoved, refusals }: MirrorStatus): readonly Finding[] {
   const pairMembers = typeof peer === 'string' ? [own] : [own, peer];
   const roles = pairMembers.map(roleText).join(', and ');
   const epoch = own.record?.epoch ?? null;
   const fenced = pairMembers.find(({ isFenced, record }) => isFenced && record?.role === 'primary');
-  if (fenced !== undefined)
-    return [
-      crit(
-        CLUSTER,
-        epoch,
-        `${fenced.name} denies writes because the other cluster has taken over, and is not its standby yet`,
-        remedy`Run ${ops.provision} once both clusters can be reached. If the other one is gone for good, run ${conditional(destroys('fams-ops failover --source-lost --allow data-loss -i', fenced.file))}.`,
-      ),
-    ];
+  if (fenced !== undefined) return [fencedFinding(fenced, epoch)];
   if (pairMembers.length === 2 && pairMembers.every(({ record }) => record?.role === 'primary'))
     return [
       crit(

@@ -5,6 +5,13 @@ import { remedyText } from '../../../model/checks/remedy-text.js';
 import type { HostFacts } from '../../../model/facts.js';
 import type { Impact, ImpactKind, PlannedWork } from '../../../model/impact.js';
 import { ANY_APPLICATION, isApplication } from '../../../model/queries/applications.js';
+import {
+  FAST_LOOP_SECONDS,
+  isCrashLooping,
+  RECOVERY_MARGIN_SECONDS,
+  SLOW_LOOP_SECONDS,
+  uptimeSecondsOf,
+} from '../../../model/queries/crash-loops.js';
 import { isInternalTopicName } from '../../../model/queries/topics.js';
 import { groupBy } from '../../../util/collections.js';
 import { HOUR_MS } from '../../../util/units.js';
@@ -13,7 +20,7 @@ import type { CheckResult, Problem } from './state.js';
 const MAX_PROBLEMS = 200;
 const MAX_TEXT_CHARS = 2000;
 
-const CRASH_LOOP = { restarts: 3, criticalSeconds: 600, warningSeconds: 4 * 3600, marginSeconds: 60 };
+const CRASH_LOOP = { restarts: 3, steadySeconds: 0 };
 
 /** They take one host out at a time, and fail if it does not come back. */
 const ROLLING_COMMANDS = ['provision', 'restart', 'start', 'exec', 'replace'];
@@ -152,28 +159,21 @@ function scopeOf(cause: Judged): Problem['scope'] {
   return isDisturbedBy(cause, 'restart') && !isOfApplication(cause) ? 'nodes' : 'own';
 }
 
-/** A service that crashes every few minutes looks healthy in most rounds. It has recovered once it has run twice as long as the last time. */
+/** An alert needs the loop to be critical, and its resolution must not wait for the warning of `verify` to end. */
 function withCrashLoop(report: CheckReport, facts: readonly HostFacts[]): CheckReport {
   const host = report.id === 'host.service' ? facts.find((one) => report.target.startsWith(`${one.host}/`)) : undefined;
   const service = Object.entries(host?.services ?? {}).find(([component]) => report.target.endsWith(`/${component}`))?.[1];
   if (host === undefined || service?.lastExit === undefined || report.status === 'skip') return report;
-  // See record_exit in templates/service/supervise.sh.
-  const livedSeconds = Number(/ after (\d+) s/.exec(service.lastExit)?.[1]);
-  const uptimeSeconds = service.startedAt === null ? 0 : (host.clockMs - Date.parse(service.startedAt)) / 1000;
-  const isLoop =
-    service.restarts >= CRASH_LOOP.restarts &&
-    livedSeconds <= CRASH_LOOP.warningSeconds &&
-    uptimeSeconds < 2 * livedSeconds + CRASH_LOOP.marginSeconds;
-  // `verify` would go on warning of the crashes for a quarter of an hour.
+  const isLoopOf = (longestRunSeconds: number): boolean => isCrashLooping(service, host, { ...CRASH_LOOP, longestRunSeconds });
   const hasRecovered =
     service.state === 'running' &&
     service.supervisorPid !== null &&
     service.processState?.toUpperCase() !== 'T' &&
-    uptimeSeconds > CRASH_LOOP.marginSeconds;
-  if (!isLoop) return hasRecovered ? { ...report, status: 'ok' } : report;
+    uptimeSecondsOf(service, host) > RECOVERY_MARGIN_SECONDS;
+  if (!isLoopOf(SLOW_LOOP_SECONDS)) return hasRecovered ? { ...report, status: 'ok' } : report;
   return {
     ...report,
-    status: livedSeconds <= CRASH_LOOP.criticalSeconds ? 'crit' : 'warn',
+    status: isLoopOf(FAST_LOOP_SECONDS) ? 'crit' : 'warn',
     message: `keeps crashing (${service.restarts} restarts): ${service.lastExit}`,
     ...(report.fix === '' && remedy`Check ${reads('fams-ops logs', report.target.slice(host.host.length + 1))}, and fix the cause.`),
   };

@@ -2,10 +2,10 @@
 import { errorReasonOf } from '../../../errors/app-error.js';
 import { createAdmin, readFetchableEndOffsets } from '../../../kafka/live.js';
 import type { LiveCluster } from '../../../model/live.js';
-import type { ReadResult } from '../../../model/observed.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import { activePartitions } from '../../../model/queries/topics.js';
-import type { ClusterObservation } from '../../../run/observe.js';
+import type { ClusterMetadata, ReadResult } from '../../../model/observed.js';
+import type { ResolvedCluster } from '../../../model/resolved.js';
 
 const RECORDS_PER_PARTITION = 1000;
 const MAX_FETCH_BYTES = 1 << 20;
@@ -19,7 +19,7 @@ export interface NewestEvent {
 
 /** Fails as a whole if one partition cannot be read. */
 export async function readNewestEvents(
-  { resolved, metadata }: ClusterObservation,
+  { resolved, metadata }: { readonly resolved: ResolvedCluster; readonly metadata: ReadResult<ClusterMetadata> },
   live: LiveCluster,
 ): Promise<ReadResult<readonly NewestEvent[]>> {
   if (!metadata.ok) return metadata;

@@ -11,6 +11,7 @@ import {
   transactionName,
   transactionTarget,
 } from '../../../model/queries/transactions.js';
+import { isQuixChangelog } from '../../../model/queries/quix-streams.js';
 import type { PartitionStall } from '../../../model/stalls.js';
 import { mapInParallel } from '../../../util/collections.js';
 import { findNextRecord, type NextRecord } from '../transactions.js';
@@ -32,7 +33,10 @@ const SAMPLE_DELAY_MS = 10_000;
 /** @param lagging the partitions of one group */
 export async function diagnoseGroup(lagging: readonly LaggingPartition[], context: DiagnosisContext): Promise<readonly PartitionStall[]> {
   const early = { ...context, stalledMs: context.suspectMs };
-  const standing = lagging.filter(({ progress }) => (judgeRebalancing(progress, 0, early) ?? judgeStandstill(progress, 0, early)) !== null);
+  const standing = lagging
+    // Quix Streams assigns itself its changelogs, and reads them only to recover.
+    .filter(({ topic }) => !isQuixChangelog(topic))
+    .filter(({ progress }) => (judgeRebalancing(progress, 0, early) ?? judgeStandstill(progress, 0, early)) !== null);
   if (standing.length === 0) return [];
   const busyAt = await findBusyConsumers(lagging, context);
   const quietMs = ({ owner }: LaggingPartition): number => context.now - (busyAt.get(owner) ?? 0);

@@ -80,11 +80,7 @@ export const zkAdminFactory: KafkaAdminFactory = (resolved, live, deadlineMs = R
     // Broker registrations are ephemeral znodes, so there is nothing to unregister.
     registeredNodes: () => Promise.resolve([]),
     unregister: () => Promise.resolve(),
-    requestReassignmentStop: () =>
-      inSession(async (client, chroot) => {
-        const path = `${chroot}${STOP_REQUEST_PATH}`;
-        if ((await client.exists(path)) === null) await client.create(path, Buffer.from('asked for by fams-ops'), 'persistent');
-      }),
+    requestReassignmentStop: () => inSession(requestStop),
     consumeStopRequest: () => inSession(consumeStopRequest),
     groups: (which = 'all') => readGroupOffsets(leaders, context, which),
     commitOffsets: async (group, offsets) => commitOffsets({ ...context, metadata: await leaders.metadata() }, inSession, group, offsets),
@@ -96,6 +92,11 @@ export const zkAdminFactory: KafkaAdminFactory = (resolved, live, deadlineMs = R
     users: null,
     transactions: null,
   };
+};
+
+const requestStop: ZkOperation<void> = async (client, chroot) => {
+  const path = `${chroot}${STOP_REQUEST_PATH}`;
+  if ((await client.exists(path)) === null) await client.create(path, Buffer.from('asked for by fams-ops'), 'persistent');
 };
 
 const consumeStopRequest: ZkOperation<boolean> = async (client, chroot) => {

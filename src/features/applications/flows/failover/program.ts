@@ -94,7 +94,7 @@ export class ProgramCarrier implements Carrier {
     const { source, target, handover } = this;
     if ((source ?? target)?.isCache === true) return { kind: 'clear' };
     const own = await filesOf(source, handover);
-    if (source?.program == null || own === null || !own.isCurrent) {
+    if (!source?.program || own === null || !own.isCurrent) {
       const theirs = await filesOf(target, handover).catch((error: unknown) => void reasonOf(error));
       if (theirs?.isCurrent === true && theirs.files.hasState) {
         this.warnings = [keepsOwnWarning(handover)];
@@ -105,7 +105,7 @@ export class ProgramCarrier implements Carrier {
     const { files, start } = own;
     if (files.links.length > 0) return { kind: 'stay', reason: `${source.current.location}/${files.links[0] ?? ''} links to other files` };
     if (!files.hasState) return { kind: files.caches.length > 0 ? 'clear' : 'none' };
-    if (target?.program == null) return { kind: 'stay', reason: `${handover.standby.member.cluster.file} does not declare the program` };
+    if (!target?.program) return { kind: 'stay', reason: `${handover.standby.member.cluster.file} does not declare the program` };
     if (source.isWorking) return { kind: 'stay', reason: 'its files follow only if it is stopped' };
     // The plan must tell of a host that cannot be reached.
     await target.next.read();
@@ -124,7 +124,7 @@ export class ProgramCarrier implements Carrier {
 }
 
 async function filesOf(application: ApplicationCheckpoint | undefined, { primary }: Handover) {
-  if (application?.program == null) return null;
+  if (!application?.program) return null;
   const { record, hasRun, isOutdated } = await application.current.read();
   const files = classifyFiles(await application.program.current.list(), primary.topics.keys());
   return { files, hasRun, start: record['start'], isCurrent: !isOutdated && Object.keys(record).length > 0 };

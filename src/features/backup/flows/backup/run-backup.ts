@@ -101,12 +101,8 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   const existing = [...state.existing.keys()].filter((topic) => isBackedUp(topic, source));
   const merged = feature.merge(previous, { existing, ...savedTopicsOf(gaps.copies, now) });
   const mayPrune = report.failures.length === 0 && source.checkpoints !== undefined;
-  const checkpoints = await concludeCheckpoints(
-    dir,
-    applications,
-    { copies: gaps.copies, previous, endedAt },
-    mayPrune ? cutoff : -Infinity,
-  );
+  const saved = { copies: gaps.copies, previous, endedAt };
+  const checkpoints = await concludeCheckpoints(dir, applications, saved, mayPrune ? cutoff : -Infinity);
   const manifest: Manifest = {
     ...previous,
     ...merged.fields,
@@ -116,6 +112,7 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
     patterns: [...new Set([...(previous?.patterns ?? []), ...request.topics])],
     copies: [...gaps.copies],
     checkpoints: checkpoints.entries.length === 0 ? undefined : [...checkpoints.entries],
+    deployments: source.deployments?.length ? [...source.deployments] : undefined,
     acls: state.acls,
     quotas: state.quotas,
     missing: [...new Set([...report.missing, ...report.failures, ...currentFailuresOf(gaps.copies, request)])],
@@ -124,13 +121,10 @@ export async function runBackup(source: BackupSource, request: BackupRequest, fl
   for (const path of pruned.obsolete) await rm(path, { recursive: true, force: true });
   const summary = summarizeBackup({ dir, identity, manifest }, additions);
   if (report.failures.length > 0) throw new IncompleteBackupError(report.failures, gaps.problems, summary);
-  return {
-    ...summary,
-    applications: await summarizeCheckpoints(dir, checkpoints.entries, applications),
-    prunedBytes: pruned.bytes + (await checkpoints.prune()),
-    missing: [...summary.missing, ...gaps.problems],
-    notes: [...report.notes, ...gaps.notes, ...merged.notes, ...checkpoints.notes],
-  };
+  const checkpointSummaries = await summarizeCheckpoints(dir, checkpoints.entries, applications);
+  const prunedBytes = pruned.bytes + (await checkpoints.prune());
+  const notes = [...report.notes, ...gaps.notes, ...merged.notes, ...checkpoints.notes];
+  return { ...summary, applications: checkpointSummaries, prunedBytes, missing: [...summary.missing, ...gaps.problems], notes };
 }
 
 const currentFailuresOf = (copies: readonly TopicCopy[], { exclude }: BackupRequest): readonly string[] =>

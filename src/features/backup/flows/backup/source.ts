@@ -39,6 +39,8 @@ export interface BackupSource extends ReadOnlyCluster {
   /** Absent if the cluster is not part of a pair. */
   readonly mirror?: FeatureResources['mirror'];
   readonly participant?: BackupParticipant;
+  /** The components that were launched. */
+  readonly deployments?: readonly string[];
   /** Absent if fams-ops does not manage the cluster. */
   readonly checkpoints?: readonly CheckpointSource[];
   readonly findUnsavedCheckpoints?: () => Promise<readonly string[]>;
@@ -59,6 +61,7 @@ export function inventorySource(
     isLegacy,
     internalTopics: [...cluster.topics.filter(({ internal }) => internal).map(({ name }) => name), ...features.internalTopics],
     mirror: featureResourcesOf(resolved).mirror,
+    deployments: [...new Set(resolved.deploymentRecord.deployments.map(({ component }) => component))],
     participant: features.backupParticipantOf(resolved, live),
     checkpoints: features.checkpointSourcesOf({ resolved, facts, live }, admin),
     findUnsavedCheckpoints: () => features.findUnsavedCheckpoints(resolved, admin),

@@ -21,6 +21,7 @@ import { effectiveConfigOf } from '../../model/copies.js';
 import { producibleBatches } from '../../live/rebatch.js';
 import { BatchRejectedError } from '../../../../model/record-log.js';
 import { decodeContent } from '../../../../wire/kafka-4/raw-batch.js';
+import { applicationComponentOf } from '../../../../model/queries/applications.js';
 import { maxBatchBytesOf } from './final-config.js';
 import { writeError } from './write-partition.js';
 import { checkpointRestoreContextOf } from './restored-logs.js';
@@ -30,6 +31,8 @@ export interface RestorePlan {
   readonly groups: readonly TranslatedGroup[];
   readonly feature: ParticipantRestore;
   readonly applications: readonly ApplicationRestore[];
+  /** The components that should run once it is done. */
+  readonly deployments: readonly string[];
   /** Whether the backup has everything that its last run was to save. */
   readonly isComplete: boolean;
   readonly notes: readonly string[];
@@ -77,11 +80,24 @@ export async function planRestore(backup: CombinedBackup, request: RestoreReques
   const groups = request.staging ? [] : await translateGroups(topics);
   notes.push(...reviewQuixChangelogs(topics, groups, target, request.allowDataLoss));
   const feature = await target.participant(backup.manifest, topics, request);
-  const applications = request.staging ? [] : await target.planCheckpoints(checkpointRestoreContextOf(backup, request, topics, target));
+  const context = checkpointRestoreContextOf(backup, request, topics, target);
+  const applications = request.staging ? [] : await target.planCheckpoints(context);
+  const deployments = [
+    ...((context.isWholeBackup ? backup.manifest.deployments : undefined) ?? []),
+    ...applications.flatMap(({ name, apply }) => (apply === null ? [] : applicationComponentOf(name))),
+  ];
   if (feature.names.length === 0 && applications.every(({ apply }) => apply === null)) requireWork(topics, groups, request);
   if (!request.staging) notes.push(...groupNotes(topics, groups, await readTargetGroups(target), target.now));
   const partial = [...problems].map((reason) => `The last backup was partial. ${reason}`);
-  return { topics, groups, feature, applications, isComplete: problems.size === 0, notes: [...partial, ...notes, ...feature.notes] };
+  return {
+    topics,
+    groups,
+    feature,
+    applications,
+    deployments,
+    isComplete: problems.size === 0,
+    notes: [...partial, ...notes, ...feature.notes],
+  };
 }
 
 function requireOrdinaryTopic(name: string, { resolved }: RestoreTarget): void {

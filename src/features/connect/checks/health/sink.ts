@@ -1,12 +1,13 @@
 // Judges a sink by the offsets that its consumer group has committed.
 import { lagExcludingMarkers } from '../../../../model/queries/consumer-lag.js';
 import { formatList, pluralize } from '../../../../util/text.js';
-import { conditional, ops, reads, remedy } from '../../../../model/checks/remedy.js';
+import { conditional, destroys, ops, reads, remedy } from '../../../../model/checks/remedy.js';
 import type { ConnectState, DeployedConnector, TaskActivity } from '../../model/admin.js';
 import type { GroupPartitionOffsets } from '../../../../model/observed.js';
 import { DEAD_LETTER_KEY, isReservedTopic } from '../../model/connector-topics.js';
 import { checkAndRestart, secondsText, warning, type Limits, type Problem, type Unit } from './problem.js';
 import { sum } from '../../../../util/collections.js';
+import { sinkGroupOf } from '../../model/names.js';
 import { selectedTopics } from '../../model/connector-type.js';
 import { partitionName } from '../../../../model/plan/replicas.js';
 import type { ConnectorConfig } from '../../model/settings.js';
@@ -55,6 +56,35 @@ export function judgeSink(
     }),
     ...(hasJoined ? judgeSubscription(selectedTopics({ config }, topics), partitions) : []),
   ];
+}
+
+/** Adds to the failure of a sink's task where it stands, and how to pass a record that it cannot write. */
+export function withBlockedRecord(problem: Problem, unit: Unit, connector: DeployedConnector, partitions: Partitions): Problem {
+  const hasFailed = unit.state === 'FAILED' || (unit.activity?.failure ?? unit.activity?.retrying ?? null) !== null;
+  const waiting = partitions.filter((one) => (lagOfPartitions([one]) ?? 0) > 0);
+  const [first] = waiting;
+  if (connector.type !== 'sink' || unit.id === -1 || !hasFailed || first === undefined) return problem;
+  const offsetOf = ({ committed, earliest }: GroupPartitionOffsets): number => committed ?? earliest ?? 0;
+  const places = formatList(
+    waiting.map((one) => `${partitionName(one)} offset ${offsetOf(one)}`),
+    3,
+  );
+  const partition = waiting.length === 1 ? String(first.partition) : 'N';
+  const reset = destroys(
+    'fams-ops groups reset',
+    sinkGroupOf(connector),
+    '--topic',
+    first.topic,
+    '--partition',
+    partition,
+    '--to',
+    'OFFSET',
+  );
+  return {
+    ...problem,
+    message: `${problem.message}; its first uncommitted record is at ${places}`,
+    fix: remedy`${problem.fix} To skip a bad record, provision the connector with state: stopped, run ${conditional(reset)} with the offset after that record, and start it again.`,
+  };
 }
 
 /** Without its dead letter topic, a task hangs at its first bad record. */

@@ -11,7 +11,7 @@ import { CONNECT, sinkGroupOf } from '../../model/names.js';
 import { rootCauseOf } from '../../model/root-cause.js';
 import { checkAndRestart, HEALTH_LIMITS, warning, type Limits, type Problem, type Unit } from './problem.js';
 import { activitiesOf, countRejections, judgeRejections, REJECTION_LIMITS, type Rejections } from './rejections.js';
-import { judgeSink, lagOfPartitions } from './sink.js';
+import { judgeSink, withBlockedRecord, lagOfPartitions } from './sink.js';
 import { judgeSource, judgeState } from './source.js';
 import { judgeUnit } from './task.js';
 import { featureConnectorOf } from '../../model/feature-connectors.js';
@@ -86,7 +86,12 @@ export function summarizeProgress(
   const worksOnAddedWorker = (unit: Unit): boolean =>
     resolved.oldInventory?.tiers.includes('storage') === true && !unit.isWorkerKnown && ['RUNNING', 'PAUSED'].includes(unit.state);
   const problems = [
-    ...[...tasks, instance].filter((unit) => !worksOnAddedWorker(unit)).flatMap((unit) => judgeUnit(unit, connector, limits) ?? []),
+    ...[...tasks, instance]
+      .filter((unit) => !worksOnAddedWorker(unit))
+      .flatMap((unit) => {
+        const problem = judgeUnit(unit, connector, limits);
+        return problem === null ? [] : withBlockedRecord(problem, unit, connector, partitions ?? []);
+      }),
     ...(connector.state === 'RUNNING' ? judgeFlow() : []),
   ];
   const [worst] = problems.toSorted((a, b) => SEVERITY.indexOf(a.status) - SEVERITY.indexOf(b.status));

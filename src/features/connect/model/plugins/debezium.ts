@@ -11,17 +11,15 @@ import type {
   PluginFamily,
   PluginTopic,
   SourceOutput,
-  TruncationSupport,
 } from './family.js';
-import { listIn } from '../config-values.js';
+import { isTrue, listIn } from '../config-values.js';
+import { CONVERSION_MODE, newDefaultWarnings, RESELECT_LARGE_VALUES, sinkTruncations, sourceTruncations } from './debezium-fidelity.js';
 
 const HISTORY = 'schema.history.internal';
 const HISTORY_TOPIC = `${HISTORY}.kafka.topic`;
 const SIGNAL_TOPIC = 'signal.kafka.topic';
 const NOTIFICATION_TOPIC = 'notification.sink.topic.name';
 const SERVER_ID = 'database.server.id';
-const SKIPPED_OPERATIONS = 'skipped.operations';
-const CONVERSION_MODE = 'event.converting.failure.handling.mode';
 
 const SKIP_KEYS = ['event.processing.failure', 'event.deserialization.failure', 'event.converting.failure', 'inconsistent.schema'].map(
   (key) => `${key}.handling.mode`,
@@ -35,7 +33,6 @@ const classOf = (name: string): string => `io.debezium.connector.${name}Connecto
 const prefixOf = (config: ConnectorConfig): string => config['topic.prefix'] ?? '';
 const slotOf = (config: ConnectorConfig): string => config['slot.name'] ?? 'debezium';
 const publicationOf = (config: ConnectorConfig): string => config['publication.name'] ?? 'dbz_publication';
-const isTrue = (value: string | undefined): boolean => value?.trim().toLowerCase() === 'true';
 const serverOf = (config: ConnectorConfig, port: string): string =>
   `${(config['database.hostname'] ?? '').toLowerCase()}:${config['database.port'] ?? port}`;
 
@@ -149,56 +146,6 @@ const lostSlot = {
     `drop it with SELECT pg_drop_replication_slot('${slotOf(config)}').`,
 };
 
-function sourceTruncations(config: ConnectorConfig): TruncationSupport | null {
-  if (config[SKIPPED_OPERATIONS] !== undefined) return null;
-  const settings = { [SKIPPED_OPERATIONS]: 'none' };
-  return hasDefaultTopicNames(config) ? { settings } : { settings, obstacle: 'its topic.naming.strategy may merge tables' };
-}
-
-/** A sink that ignores deletions is meant to keep its rows. */
-function sinkTruncations(config: ConnectorConfig): TruncationSupport | null {
-  if (config['truncate.enabled'] !== undefined || !isTrue(config['delete.enabled'])) return null;
-  const isPerTopic = ['collection', 'table'].every(
-    (kind) => config[`${kind}.naming.strategy`] === undefined && (config[`${kind}.name.format`]?.includes('${topic}') ?? true),
-  );
-  return isPerTopic
-    ? { settings: { 'truncate.enabled': 'true' } }
-    : { obstacle: 'its table may also have rows from elsewhere. If it has none, set truncate.enabled' };
-}
-
-const NEW_DEFAULTS: readonly ChangeWarning[] = [
-  {
-    key: SKIPPED_OPERATIONS,
-    message: 'its consumers can now get an event with op "t" and no key for a TRUNCATE, and a JDBC sink then empties its table',
-    hint: 'To skip these events as before, set it to t.',
-    detaches: false,
-  },
-  {
-    key: CONVERSION_MODE,
-    message: 'a value that it cannot convert now fails its task',
-    hint: 'To write null as before, set it to warn.',
-    detaches: false,
-  },
-];
-
-/** A deployed config lacks such a key only if an earlier release has written it. */
-const newDefaultWarnings = (before: ConnectorConfig, after: ConnectorConfig): readonly ChangeWarning[] =>
-  NEW_DEFAULTS.filter(({ key }) => (before[key] ?? after[key]) === undefined);
-
-/**
- * An UPDATE does not log a large (TOAST) value that it leaves unchanged, and Debezium writes a placeholder that a sink takes for the value.
- * This post processor reads such a value from the table. Older releases know its keys only without `post.processors.`.
- */
-const RESELECT_LARGE_VALUES: ConnectorConfig = {
-  'post.processors': 'reselect',
-  ...Object.fromEntries(
-    ['post.processors.reselect', 'reselect'].flatMap((prefix) => [
-      [`${prefix}.type`, 'io.debezium.processors.reselect.ReselectColumnsPostProcessor'] as const,
-      [`${prefix}.reselect.null.values`, 'false'] as const,
-    ]),
-  ),
-};
-
 const source = {
   type: 'source',
   defaults: (connector, { earlier }) => ({
@@ -221,7 +168,7 @@ const source = {
 const relationalSource = {
   ...source,
   defaults: (connector, context) => ({ ...source.defaults(connector, context), [CONVERSION_MODE]: 'fail' }),
-  truncations: sourceTruncations,
+  truncations: (config) => sourceTruncations(config, hasDefaultTopicNames(config)),
   badValue: {
     error: /Failed to properly convert data value/,
     advice: `Choose a mapping that fits the value, such as decimal.handling.mode: double for NaN, which keeps 15 digits of every decimal. To write null instead, set ${CONVERSION_MODE}: warn`,

@@ -27,7 +27,7 @@ export function digestOf({ offset, key, value, headers = [], time }: FetchedReco
   let crc = mix(value, (keyChecksum ?? 1) % 0xffff_fffb);
   let bytes = (key?.length ?? 0) + (value?.length ?? 0);
   for (const header of headers) {
-    if (!QUIX_OFFSET_HEADERS.includes(header.key.toString())) crc = mix(header.value, mix(header.key, crc));
+    if (!QUIX_OFFSET_HEADERS.includes(header.key)) crc = mix(header.value, mix(header.key, crc));
     bytes += header.key.length + (header.value?.length ?? 0);
   }
   const digest = 1 + crc * LOW + (Math.max(0, time ?? 0) % (LOW - 3));

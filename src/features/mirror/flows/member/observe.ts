@@ -26,6 +26,9 @@ import type { CredentialsAndAcls } from '../../../../model/acls.js';
 import type { ClientTrust } from '../../../../model/pki.js';
 import { sha256 } from '../../../../util/sha256.js';
 
+const isRunning = (component: typeof KAFKA_COMPONENT | typeof CONNECT, { facts }: MemberContext): boolean =>
+  [...facts.values()].some(({ services }) => services[component]?.state === 'running');
+
 export async function observe(
   isSelected: (topic: string) => boolean,
   admin: KafkaAdmin & { readonly users: UserAdmin },
@@ -35,19 +38,16 @@ export async function observe(
   const { resolved, facts } = context;
   const { cluster, trust } = resolved;
   const [brokers, workers] = [instancesOf(resolved, KAFKA_COMPONENT), instancesOf(resolved, CONNECT)];
-  const isRunning = (component: string): boolean =>
-    [...facts.values()].some(({ services }) =>
-      Object.entries(services).some(([name, { state }]) => name === component && state === 'running'),
-    );
-  if (!isRunning(KAFKA_COMPONENT))
+  if (!isRunning(KAFKA_COMPONENT, context))
     throw new AppError('NOT_READY', `No broker of ${cluster.name} is running.`, { todo: [`Run "fams-ops start -i ${cluster.file}".`] });
+  const hasWorker = isRunning(CONNECT, context);
   const [metadata, ids, configs, acls, security, deployed] = await Promise.all([
     admin.metadata(),
     admin.log.ids(),
     readBrokerConfigs(admin, resolved, facts),
     admin.users.listAcls(),
     admin.users.read(),
-    isRunning(CONNECT) ? Promise.all([connect.connectors(), connect.hasClass(MIRROR_CONNECTOR_CLASS)]).catch(() => null) : null,
+    hasWorker ? Promise.all([connect.connectors(), connect.hasClass(MIRROR_CONNECTOR_CLASS)]).catch(() => null) : null,
   ]);
   const selected = { ...metadata, topics: metadata.topics.filter(({ name }) => isSelected(name)) };
   const users = [...new Set(security.credentials.map(({ user }) => user))].filter((user) => hasPassword(user, security));

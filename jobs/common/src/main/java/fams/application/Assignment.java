@@ -17,6 +17,10 @@ interface Assignment {
   /** Whether a run on any host has committed offsets for the application. */
   boolean hasCommittedOffsets() throws Hold;
 
+  StateMarker stateMarker() throws Hold;
+
+  void setStateMarker(boolean hasState) throws Hold;
+
   /** Whether the application's own consumer group has members. False where Kafka cannot tell. */
   default boolean hasConsumers() throws Hold {
     return false;

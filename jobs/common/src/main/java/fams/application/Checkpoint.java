@@ -12,10 +12,11 @@ import java.util.UUID;
 
 /**
  * Guards the checkpoint. A record in its directory names the cluster, the host that uses it, and the queries with the ids of their topics.
- * That a checkpoint has existed is known from a stamp on the host, and from the offsets of the application's consumer group.
+ * That a checkpoint has existed is known from a stamp on the host, the {@link StateMarker}, and the offsets of the application's consumer group.
  *
  * <p>The stamp has the location, and the id of the last start, which is in the record too. `launch` takes that id along to a new host, or
- * writes `lost` if it cannot read it, and adds the line `moved`. A failover writes `failover` in place of the id.
+ * writes `lost` if it cannot read it, and adds the line `moved`. A failover writes `failover` in place of the id, and
+ * a move in which the operator has agreed to leave files behind writes `fresh`.
  *
  * <p>A failover that cannot write every stamp is counted by the cluster; see src/features/applications/model/failovers.ts. The record has
  * that count as of its last start, so a lower one shows a checkpoint that was left behind.
@@ -99,6 +100,29 @@ final class Checkpoint {
   /** The operator has chosen this checkpoint, so it no longer counts as outdated. */
   void accept() throws IOException {
     LocalFiles.replace(stamp, location + "\n", true);
+  }
+
+  /**
+   * Call it before {@link #open}. A stamp without the id of a start only says that the application may have had state on a host that is gone.
+   * @param hasLocalState whether the program has files here, as after they were copied by hand
+   */
+  void requireNoLostState(StateMarker marker, boolean hasLocalState) throws Hold, IOException {
+    if (read() != null) return;
+    String text = LocalFiles.read(stamp);
+    if (text == null) {
+      if (marker == StateMarker.STATEFUL && !hasLocalState) throw problem(Hold.Problem.MISSING, "is missing, although the application has had state");
+      return;
+    }
+    String[] lines = text.split("\n");
+    String start = lines.length < 2 ? "none" : lines[1];
+    if (start.equals("fresh") || marker == StateMarker.STATELESS && (start.equals("lost") || start.equals("none"))) {
+      write(new Properties());
+      Files.delete(stamp);
+    }
+  }
+
+  boolean hasContent() {
+    return hasContent;
   }
 
   /**

@@ -22,6 +22,7 @@ final class Clearance {
   private final Workload workload;
   private final Variables variables;
   private final Semaphore wakeUp = new Semaphore(0);
+  private volatile boolean isMarked;
   /** Null while the application may run. */
   volatile Hold hold;
 
@@ -45,8 +46,13 @@ final class Clearance {
         if (settings.runsOnCluster()) heartbeat.requireNoneOfOtherCluster(assignment.clusterId(), settings.runFile("reset"), settings.runFile("changes"));
         checkpoint.resetIfRequested(settings.runFile("reset"), () -> workload.erase(checkpoint));
         workload.prepare();
+        StateMarker marker = assignment.stateMarker();
+        checkpoint.requireNoLostState(isCache() ? StateMarker.STATELESS : marker, !settings.usesSpark() && hasState());
         boolean hadOtherHost = checkpoint.open(assignment.clusterId(), settings.usesSpark() && assignment.hasCommittedOffsets());
         String lostState = variables.keepLiteralCheckpoint(checkpoint, generation::storageAt);
+        boolean hasState = hasState();
+        if (marker != (hasState ? StateMarker.STATEFUL : StateMarker.STATELESS)) assignment.setStateMarker(hasState);
+        isMarked = hasState;
         setHold(null);
         if (lostState != null) {
           Thread.sleep(Launcher.MIN_UPTIME_MS);
@@ -61,6 +67,23 @@ final class Clearance {
       }
       Thread.sleep(POLL_MS);
     }
+  }
+
+  private boolean isCache() {
+    return settings.get("state").equals("cache");
+  }
+
+  private boolean hasState() throws IOException {
+    if (isCache()) return false;
+    if (settings.usesSpark()) return checkpoint.hasContent();
+    return StateMarker.hasStateIn(Paths.get(checkpoint.location()), true) || StateMarker.hasStateIn(Paths.get(settings.get("workingDirectory")), false);
+  }
+
+  /** Tells the cluster of the application's first state. */
+  void markState() throws Hold, IOException {
+    if (isMarked || !hasState()) return;
+    generation.assignment().setStateMarker(true);
+    isMarked = true;
   }
 
   /** Call it after {@link #await}. It goes on between the runs of a scheduled application. */
@@ -99,6 +122,7 @@ final class Clearance {
         else if (Launcher.workingMs() - confirmedMs > assignment.leaseMs()) launcher.abandon(problem.getMessage());
         Hold ofStorage = attempt(checkpoint::requireOwnership);
         if (problem == null) problem = ofStorage;
+        if (problem == null) problem = attempt(this::markState);
       }
       if (problem == null) problem = attempt(workload::synchronize);
       if (hold == null || hold.cause == Hold.Cause.UNAVAILABLE) setHold(problem);

@@ -213,6 +213,7 @@ public final class Launcher {
     if (startedNs == 0) return;
     quietly(workload::synchronize);
     quietly(checkpoint::requireOwnership);
+    if (clearance.hold == null) quietly(clearance::markState);
     findChangedFile();
     writeState();
     // A failure during an outage of Kafka or the storage says nothing about a new version.

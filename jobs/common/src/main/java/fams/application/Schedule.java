@@ -60,11 +60,17 @@ final class Schedule {
       long failures = number("failures");
       dueAt = Math.max(now, Math.min(nextRegularAt(), now + (FIRST_RETRY_MS << Math.min(failures, MAX_DOUBLINGS))));
       record.put("outcome", "failed");
-      // The supervisor's time includes the wait for the run.
-      record.put("failure", LocalFiles.read(exit).trim().replaceFirst(" after \\d+ s", ""));
+      record.put("failure", failureIn(LocalFiles.read(exit)));
       record.put("failures", Long.toString(failures + 1));
     } else record.put("outcome", "interrupted");
     write();
+  }
+
+  /** Leaves out the supervisor's duration, which includes the wait for the run. See record_exit in templates/service/supervise.sh. */
+  private static String failureIn(String exit) {
+    String[] lines = exit.split("\n");
+    String[] fields = lines.length < 2 ? new String[] {"-"} : lines[1].trim().split(" ", 3);
+    return (fields[0].equals("-") ? "it exited with an unknown status" : "it exited with status " + fields[0]) + (fields.length < 3 ? "" : ": " + fields[2]);
   }
 
   /** Whether the previous launcher has run this version to its end. */

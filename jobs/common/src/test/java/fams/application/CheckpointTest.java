@@ -58,6 +58,47 @@ public class CheckpointTest {
     }
   }
 
+  private String decideOnNewHost(StateMarker marker, String stamp) throws Exception {
+    Path dir = folder.newFolder().toPath();
+    Path file = folder.newFolder().toPath().resolve("stamp");
+    if (stamp != null) LocalFiles.replace(file, dir + "\n" + stamp, false);
+    Checkpoint checkpoint = new Checkpoint(new DirectoryStorage(dir), dir.toString(), "a", file);
+    try {
+      checkpoint.requireNoLostState(marker, false);
+      checkpoint.open("c", false);
+      return "starts";
+    } catch (Hold hold) {
+      return hold.problem.label();
+    }
+  }
+
+  @Test
+  public void holdsForLostStateOnlyIfThereMayHaveBeenAny() throws Exception {
+    assertEquals("missing", decideOnNewHost(StateMarker.STATEFUL, null));
+    assertEquals("starts", decideOnNewHost(StateMarker.STATEFUL, "fresh\n"));
+    assertEquals("starts", decideOnNewHost(StateMarker.UNKNOWN, null));
+    for (String stamp : new String[] {"", "lost\nmoved\n", "none\nmoved\n"}) {
+      assertEquals("starts", decideOnNewHost(StateMarker.STATELESS, stamp));
+      assertEquals("missing", decideOnNewHost(StateMarker.UNKNOWN, stamp));
+      assertEquals("missing", decideOnNewHost(StateMarker.STATEFUL, stamp));
+    }
+    assertEquals("missing", decideOnNewHost(StateMarker.STATELESS, "s1\n"));
+  }
+
+  @Test
+  public void countsNeitherItsOwnRecordNorACacheAsState() throws Exception {
+    Path dir = folder.newFolder().toPath();
+    Files.createFile(dir.resolve(Checkpoint.RECORD));
+    Path cache = Files.createDirectories(dir.resolve("streams/totals"));
+    Files.createFile(cache.resolve("kafka-streams-process-metadata"));
+    Files.createFile(cache.resolve("store"));
+    Files.createSymbolicLink(dir.resolve("link"), cache);
+    assertFalse(StateMarker.hasStateIn(dir, false));
+    assertTrue(StateMarker.hasStateIn(dir, true));
+    Files.createFile(dir.resolve("streams/own.db"));
+    assertTrue(StateMarker.hasStateIn(dir, false));
+  }
+
   @Test
   public void aResetRequestOfTheEarlierFormatCountsFromWhenItWasWritten() throws Exception {
     for (long writtenAt : new long[] {1000, System.currentTimeMillis() + 600_000}) {

@@ -5,7 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
 /** A znode names the host of the application. Kafka 0.8 cannot reject a client, so a host that is cut off stops by itself. */
@@ -15,6 +18,8 @@ final class ZnodeAssignment implements Assignment {
   private static final long LEASE_MS = 15_000;
   private final String servers;
   private final String path;
+  /** Beside the assignments, because it outlives the removal of the application, as its checkpoint does. */
+  private final String markerPath;
   private final String address;
   private ZooKeeper client;
 
@@ -33,6 +38,7 @@ final class ZnodeAssignment implements Assignment {
   ZnodeAssignment(LaunchSettings settings) {
     servers = settings.get("zookeeper");
     path = settings.get("znode");
+    markerPath = path.replaceFirst("/[^/]+/([^/]+)$", "/state-of-$1");
     address = settings.get("address");
   }
 
@@ -58,15 +64,37 @@ final class ZnodeAssignment implements Assignment {
     return false;
   }
 
-  /** Asynchronous, because a synchronous call has no deadline. */
-  private synchronized Reply read(String znode) throws Hold {
-    BlockingQueue<Reply> replies = new ArrayBlockingQueue<>(1);
-    try {
-      if (client == null || !client.getState().isAlive()) client = new ZooKeeper(servers, 2 * TIMEOUT_MS, event -> {});
+  @Override
+  public StateMarker stateMarker() throws Hold {
+    String value = read(markerPath).value;
+    return value.isEmpty() ? StateMarker.UNKNOWN : Boolean.parseBoolean(value) ? StateMarker.STATEFUL : StateMarker.STATELESS;
+  }
+
+  @Override
+  public void setStateMarker(boolean hasState) throws Hold {
+    byte[] value = Boolean.toString(hasState).getBytes(StandardCharsets.UTF_8);
+    Reply reply = request(replies -> {
+      client.create(markerPath, value, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT, (code, name, context, created) -> {}, null);
+      client.setData(markerPath, value, -1, (code, name, context, stat) -> replies.add(new Reply(Code.get(code), "", 0)), null);
+    });
+    if (reply.code != Code.OK) throw new Hold(Hold.Cause.UNAVAILABLE, "cannot create the znode " + markerPath);
+  }
+
+  private Reply read(String znode) throws Hold {
+    return request(replies -> {
       // A follower may lag behind the leader.
       client.sync(znode, (code, name, context) -> {}, null);
       client.getData(znode, false, (code, name, context, data, stat) -> replies.add(
           new Reply(Code.get(code), data == null ? "" : new String(data, StandardCharsets.UTF_8), stat == null ? 0 : stat.getCtime())), null);
+    });
+  }
+
+  /** Asynchronous, because a synchronous call has no deadline. */
+  private synchronized Reply request(Consumer<BlockingQueue<Reply>> send) throws Hold {
+    BlockingQueue<Reply> replies = new ArrayBlockingQueue<>(1);
+    try {
+      if (client == null || !client.getState().isAlive()) client = new ZooKeeper(servers, 2 * TIMEOUT_MS, event -> {});
+      send.accept(replies);
       Reply reply = replies.poll(TIMEOUT_MS, TimeUnit.MILLISECONDS);
       if (reply != null && (reply.code == Code.OK || reply.code == Code.NONODE)) return reply;
       throw new IOException(reply == null ? "no response" : reply.code.toString());

@@ -12,6 +12,8 @@ import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -19,6 +21,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -30,6 +33,8 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  */
 final class ApplicationGroup implements Assignment {
   private static final String TIMEOUT_MS = "8000";
+  /** A config of a group that never exists holds the marker: unlike an offset, it needs no topic and does not expire. */
+  private static final String MARKER_KEY = "share.auto.offset.reset";
   private final String name;
   private final Properties client;
   /** The brokers' other addresses, separated by commas. */
@@ -76,6 +81,24 @@ final class ApplicationGroup implements Assignment {
   @Override
   public boolean hasCommittedOffsets() throws Hold {
     return !committed().isEmpty();
+  }
+
+  @Override
+  public StateMarker stateMarker() throws Hold {
+    ConfigEntry entry = await(admin().describeConfigs(List.of(markerGroup())).values().get(markerGroup())).get(MARKER_KEY);
+    if (entry == null || entry.source() != ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG) return StateMarker.UNKNOWN;
+    return entry.value().equals("earliest") ? StateMarker.STATEFUL : StateMarker.STATELESS;
+  }
+
+  @Override
+  public void setStateMarker(boolean hasState) throws Hold {
+    var change = new AlterConfigOp(new ConfigEntry(MARKER_KEY, hasState ? "earliest" : "latest"), AlterConfigOp.OpType.SET);
+    await(admin().incrementalAlterConfigs(Map.of(markerGroup(), List.of(change))).all());
+  }
+
+  /** See markerGroupOf in src/features/applications/model/principals.ts. */
+  private ConfigResource markerGroup() {
+    return new ConfigResource(ConfigResource.Type.GROUP, "fams-ops-state-of-" + name);
   }
 
   @Override

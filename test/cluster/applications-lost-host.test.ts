@@ -1,0 +1,78 @@
+// The host of two plain programs is lost and replaced. One has state, and the other has never written a file.
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { writeBesideInventory } from '../support/applications/totals.js';
+import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
+import { hostsWith } from '../support/bed/inventory.js';
+import { KAFKA_4, type StreamingGeneration } from '../support/bed/streaming-generations.js';
+
+const APPS = '192.168.1.2';
+const STATE = '/home/fams/.fams-ops/fams/checkpoints/billing/starts';
+const NAMES = ['billing', 'mailer'];
+
+const options = (generation: StreamingGeneration): ClusterOptions => {
+  const user = generation === KAFKA_4 && { user: 'shop' };
+  return {
+    hosts: 2,
+    deploy: 'nothing',
+    inventory: {
+      hosts: hostsWith([], [[generation.voter, 'kafka'], []]),
+      topics: [{ name: 'orders', partitions: 1 }],
+      ...(user && { users: [{ name: 'shop', read: ['orders'] }] }),
+      applications: NAMES.map((name) => ({ name, type: 'command' as const, file: `${name}.sh`, host: APPS, ...user })),
+    },
+  };
+};
+
+describeGenerations('programs on a lost host', options, ({ bed, fams, kcat, faults }) => {
+  const backup = (): string => join(bed.home, 'backup');
+  const states = async (): Promise<readonly string[]> =>
+    (await fams.run('verify', '--only', 'application.state')).result.checks
+      .filter(({ id }) => id === 'application.state')
+      .map(({ target, status, value }) => `${target.replace(/.*app-/, '')} ${status} ${String(value)}`)
+      .toSorted();
+
+  async function replaceHost(): Promise<void> {
+    await bed.kill(2);
+    await bed.wipe(2);
+    await bed.boot(2);
+    await fams.exitWith(3, 'replace', APPS, '--yes');
+  }
+
+  it('are reported as down, in the first line', async () => {
+    writeBesideInventory(fams, 'billing.sh', '#!/bin/sh\necho start >>"$FAMS_OPS_CHECKPOINT/starts"\nexec sleep 86400\n');
+    writeBesideInventory(fams, 'mailer.sh', '#!/bin/sh\nexec sleep 86400\n');
+    await fams.bundle();
+    await fams.succeed('provision');
+    await fams.succeed('launch', '--yes');
+    await kcat.produce('orders', ['one']);
+    await fams.succeed('backup', backup());
+    await replaceHost();
+    const { impact } = (await fams.exitWith(1, 'verify', '--fast')).result;
+    expect(impact).toEqual({ headline: 'applications billing and mailer are down. Kafka is healthy.', isUrgent: true });
+  });
+
+  it('are held only if they had state, until that is restored', async () => {
+    await fams.exitWith(1, 'launch', '--yes');
+    expect(await states()).toEqual(['billing crit held', 'mailer ok running']);
+    await fams.succeed('restore', backup(), '--applications', 'billing', '--yes');
+    await fams.succeed('launch', '--yes');
+    expect(await faults.run(2, ['cat', STATE])).toBe('start\nstart\n');
+  });
+
+  it('are released by one reset', async () => {
+    await replaceHost();
+    await fams.succeed('applications', 'reset', ...NAMES, '--yes');
+    await fams.succeed('launch', '--yes');
+    expect(await faults.run(2, ['cat', STATE])).toBe('start\n');
+  });
+
+  it('are missed on a cluster that was restored, also without state', async () => {
+    await fams.succeed('destroy', '--data', '--confirm', 'fams');
+    await fams.succeed('provision');
+    await fams.succeed('restore', backup(), '--yes');
+    expect(await states()).toEqual(['billing warn absent', 'mailer warn absent']);
+    await fams.succeed('launch', '--yes');
+    await fams.succeed('verify', '--fast');
+  });
+});
