@@ -113,7 +113,7 @@ managed() {
 
 # is_outdated: true if the supervisor was started from an earlier supervise.sh, as in service/service.sh.
 is_outdated() {
-  { read -r revision && { read -r revision; [ "$revision" != 'revision 3' ]; }; } 2>/dev/null <"$run.pid"
+  { read -r revision && { read -r revision; [ "$revision" != 'revision 4' ]; }; } 2>/dev/null <"$run.pid"
 }
 
 # applications: reports the installed applications, which the inventory may no longer have.

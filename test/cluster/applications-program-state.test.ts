@@ -67,7 +67,7 @@ describeCluster('the files of a plain program', options, ({ bed }) => {
     await expect.poll(async () => (await totals()).at(-1), POLL).toBe(`${count} ${count}`);
     await expect
       .poll(async () => (await site.fams.run('groups')).result.groups, POLL)
-      .toContainEqual(expect.objectContaining({ name: 'shop-counts', lag: 0 }));
+      .toContainEqual(expect.objectContaining({ name: 'shop-counts', message: 'has no lag' }));
     expect((await totals()).at(-1)).toBe(`${count} ${count}`);
   }
 
@@ -128,7 +128,8 @@ describeCluster('the files of a plain program', options, ({ bed }) => {
     expect((await east.fams.fail(1, 'NOT_READY', 'launch')).what).toContain('is outdated');
     await east.fams.succeed('applications', 'reset', 'counter', '--yes');
     await east.fams.succeed('stop', 'counter');
-    expect((await west.fams.succeed('failover', '--yes')).result.applications).toMatchObject([{ isCarried: false }]);
+    await bed.kill(1);
+    await west.fams.succeed('failover', '--source-lost', '--allow', 'data-loss', '--yes');
     await bed.boot(3);
     expect((await west.fams.fail(1, 'NOT_READY', 'launch')).what).toContain('is outdated');
     await west.fams.succeed('applications', 'reset', 'counter', '--yes');

@@ -28,7 +28,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
   doctor: NONE,
   drain: NONE,
   exec: { testedIn: 'cluster/exec-rolling' },
-  failover: { testedIn: 'unit/verify/deployments' },
+  failover: { testedIn: 'unit/applications/not-running' },
   feed: NONE,
   firewall: NONE,
   groups: NONE,

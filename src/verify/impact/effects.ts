@@ -69,7 +69,10 @@ export function situationOf(reports: readonly CheckReport[], observation: Observ
   // A quorum whose leader only SSH cannot reach looks lost too, but then the test writes pass.
   const isFrozen = has('no-quorum') && !areTestWritesPassing;
   const lostHosts = new Map(unreachable.map((host) => [host, lossOf(host, isFrozen, observation)]));
+  // Without a quorum, no member serves, so the quorum's own check cannot tell which ones are down.
+  const quorumCheck = isFrozen ? problems.find(({ check, report }) => impactOfFinding(check, report) === 'no-quorum')?.check : undefined;
   const downServices = problems
+    .filter(({ check }) => check !== quorumCheck)
     .filter(({ check, report }) => check.showsDown(report) && report.target.includes('/') && !lostHosts.has(hostOf(report.target)))
     .map(({ report }) => report.target);
   const { offline, rejecting } = unavailablePartitionsOf(isFrozen, observation);

@@ -66,6 +66,6 @@ export function judgeFsyncTime(host: HostName, dir: string, ms: number, { durabi
   if (ms <= SLOW_MS || durability === 'replicate') return ok(host, ms, measured);
   // The leader flushes first, and then its followers.
   const cost = `each replicated write waits at least ${2 * ms} ms, and a partition takes at most ${Math.ceil(1000 / ms)} batches per second`;
-  const advice = 'Put the log directory on an SSD. If the hosts cannot lose power together, set "kafka.durability: replicate".';
+  const advice = 'Put the log directory on an SSD. If the hosts cannot lose power together, set kafka.durability to replicate.';
   return okFindingWithAdvice(host, ms, `${measured}, so ${cost}`, advice);
 }

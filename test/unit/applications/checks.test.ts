@@ -40,7 +40,6 @@ it.each<[RegExp, Parameters<typeof problems>]>([
   [/^crit: query has committed no batch .* 70 records waiting/, [{}, {}, { waitingSince: ago(200) }]],
   [/^crit: keeps crashing \(3 restarts\): KeyError/, [{ restarts: 3, startedAt: ago(5), lastExit: 'KeyError' }, { state: 'starting' }]],
   [/^crit: has not reported its state/, [{}, { at: ago(90) }]],
-  [/^crit: has not reported its state/, [{}, { pid: 7 }]],
   [/^crit: is held back, because it is missing/, [{}, { state: 'held', cause: 'checkpoint', reason: 'it is missing' }]],
   [/^warn: its next run is .* overdue/, [{}, { schedule: schedule(600) }]],
   [/^crit: its next run is .* overdue/, [{}, { schedule: schedule(4000) }]],
@@ -58,3 +57,10 @@ it.each<[RegExp, Parameters<typeof problems>]>([
   [/^warn: query has skipped up to 10 records/, [{}, {}, { skipped: 10 }]],
   [/^warn: query has a temporary checkpoint/, [{}, {}, { hasTemporaryCheckpoint: true }]],
 ])('reports %s', (message, situation) => expect(problems(...situation)).toEqual([expect.stringMatching(message)]));
+
+it('does not pass the queries of a process that has reported nothing', () => {
+  expect(problems({}, { pid: 7 })).toEqual([
+    expect.stringMatching(/^crit: has not reported its state/),
+    'unknown: has not reported its queries',
+  ]);
+});

@@ -8,7 +8,10 @@ import { facts as factsSource } from '../../../src/model/checks/check.js';
 import { buildCheckEvidence, perHostEvidenceEntry } from '../../../src/model/checks/evidence.js';
 import type { FactsByHost, ServiceFacts } from '../../../src/model/facts.js';
 import { expectedComponentFilter, filterComponents } from '../../../src/plan/component-filter.js';
-import { deploymentRecordOf } from '../../../src/plan/deployment-record.js';
+import { mirrorRecordPath } from '../../../src/features/mirror/model/names.js';
+import { formatMirrorRecord } from '../../../src/features/mirror/model/record.js';
+import type { Deployment } from '../../../src/model/deployments.js';
+import { deploymentRecordOf, deploymentRecordPath, formatDeploymentRecord } from '../../../src/plan/deployment-record.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
 import { hostService } from '../../../src/verify/checks/service.js';
 import { evaluateChecks } from '../../../src/verify/judge.js';
@@ -30,14 +33,19 @@ describe('an application that runs nowhere', () => {
   const absent = { state: 'absent', pid: null } as const;
   const stopped = { state: 'stopped', pid: null, stoppedOnPurpose: true } as const;
 
-  function problems(facts: FactsByHost, role: MirrorRecord['role'] = 'none', epoch = 0) {
+  function problems(given: FactsByHost, role: MirrorRecord['role'] = 'none', epoch = 0, entry?: Pick<Deployment, 'isCarried'>) {
     const peer = { name: 'peer', clusterId: 'id', inventory: 'peer.yaml' };
-    const mirror = { record: { role, epoch, phase: null, peer, topics: [], denied: [], takeover: [] }, revision: 1, outdated: [] };
-    const own = role === 'standby' ? resolveClusterFromInventory(withoutApplicationRoles(cluster)) : resolved;
-    const launched = filterComponents(
-      { ...own, mirror },
-      expectedComponentFilter({ ...own, deploymentRecord: deploymentRecordOf(own.cluster, facts) }),
-    );
+    const record = formatMirrorRecord({ role, epoch, phase: null, peer, topics: [], denied: [], takeover: [] }, 1);
+    const deployments = entry === undefined ? [] : [{ component: 'app-totals', host: HOSTS[0], ...entry } as const];
+    const { host } = totalsOf(resolved).placed.instance;
+    const files = {
+      [mirrorRecordPath(cluster, host)]: fileOf(record, 0o644),
+      [deploymentRecordPath(cluster, host)]: fileOf(formatDeploymentRecord({ sequence: 1, deployments }), 0o644),
+    };
+    const facts = new Map([...given].map(([name, one]) => [name, { ...one, files: { ...one.files, ...files } }]));
+    const inventory = role === 'standby' ? resolveClusterFromInventory(withoutApplicationRoles(cluster)) : resolved;
+    const own = { ...inventory, deploymentRecord: deploymentRecordOf(inventory.cluster, facts) };
+    const launched = filterComponents(own, expectedComponentFilter(own));
     const reads = new Map([...facts].map(([host, value]) => [host, { ok: true, value } as const]));
     const evidence = buildCheckEvidence([perHostEvidenceEntry(factsSource, reads)]);
     const checks = evaluateChecks([hostService, ...applicationChecks], { evidence, ms: {} }, launched);
@@ -46,9 +54,9 @@ describe('an application that runs nowhere', () => {
 
   it.each<[string, Parameters<typeof problems>]>([
     ['a failover', [factsWith(absent), 'primary', 2]],
-    ['a failback', [factsWith(stopped), 'primary', 3]],
-    ['a rebuild', [factsWith(absent, '/checkpoint\n')]],
-    ['a restore of its state', [factsWith(stopped, '/checkpoint\nid\nmoved\n')]],
+    ['a failback', [factsWith(stopped), 'primary', 3, {}]],
+    ['a rebuild', [factsWith(absent), 'none', 0, { isCarried: true }]],
+    ['a restore of its state', [factsWith(stopped, '/checkpoint\nid\nmoved\n'), 'none', 0, {}]],
   ])('needs a launch after %s, which does not concern provision', (_, situation) => {
     const found = problems(...situation);
     expect(found.map(({ id }) => id)).toContain('application.state');
@@ -58,12 +66,14 @@ describe('an application that runs nowhere', () => {
   it.each<[string, Parameters<typeof problems>]>([
     ['on a new cluster', [factsWith(absent)]],
     ['on a new primary', [factsWith(absent), 'primary', 1]],
-    ['on a standby', [factsWith(stopped, '/checkpoint\nfailover\nmoved\n'), 'standby', 2]],
+    ['on a standby', [factsWith(stopped, '/checkpoint\nfailover\nmoved\n'), 'standby', 2, {}]],
     ['once it has finished', [factsWith({ ...stopped, isFinished: true }), 'primary', 2]],
   ])('is no problem %s', (_, situation) => expect(problems(...situation)).toEqual([]));
 
   it('needs only a start after an ordinary stop', () => {
-    expect(problems(factsWith(stopped, '/checkpoint\nid\n')).map(({ fix }) => fix)).toEqual([expect.stringContaining('fams-ops start')]);
+    expect(problems(factsWith(stopped, '/checkpoint\nid\n'), 'none', 0, {}).map(({ fix }) => fix)).toEqual([
+      expect.stringContaining('fams-ops start'),
+    ]);
   });
 });
 

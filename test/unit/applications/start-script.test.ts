@@ -42,7 +42,7 @@ function prove(): void {
 }
 
 function exit(status: number): void {
-  write(`${run}.exit`, `it exited with status ${status} after 9 s\n`);
+  write(`${run}.exit`, `it exited with status ${status} after 9 s\n${status} 9\n`);
   utimesSync(`${run}.exit`, new Date(), new Date(Date.now() + 5000));
 }
 

@@ -84,6 +84,11 @@ describe('a connector that Connect reports as running', () => {
     ['is a source with nothing to read', {}, /^ok/],
     ['is a sink with nothing to read', { lag: 0 }, /^ok/],
     ['has a failed task', { task: { state: 'FAILED', trace: TRACE } }, /^crit: task 0 has failed: ConnectException: Connection refused$/m],
+    [
+      'is a sink that fails at a record',
+      { lag: 5, committed: 17, task: { state: 'FAILED', trace: TRACE } },
+      /^crit: .*first uncommitted record is at t\/0 offset 17\n.*groups reset connect-\S+ --topic t --partition 0 --to OFFSET/,
+    ],
     ['has a task on a dead worker', { task: { worker: 'b.test:8083' } }, /^crit: .*b\.test, which does not respond/],
     ['has a task on a removed worker', { task: { worker: 'c.test:8083' } }, /^crit: .*c\.test:8083, a worker that is not in the inventory/],
     ['is between two failures', { activity: { failureAgesMs: [20_000, 8000], failure: TRACE } }, /^warn: .*restarted 2 times.*refused/],

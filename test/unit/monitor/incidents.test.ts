@@ -130,6 +130,7 @@ function crashLoop(round: number): Situation {
     restarts: 3 + Math.floor(round / 10),
     startedAt: new Date(0).toISOString(),
     lastExit: 'it exited with status 1 after 300 s',
+    exit: { status: 1, seconds: 300 },
   });
   return {
     reports: [report('host.service', 'a/app-x', 'ok')],

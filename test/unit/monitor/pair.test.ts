@@ -11,7 +11,7 @@ const STEP = `process.stdin.once('data', (line) => {
   const { skip } = JSON.parse(line);
   const own = skip === null ? { cluster: 'east', peer: null, isPrimary: false }
     : { cluster: 'west', peer: { name: 'east', inventory: 'east.yaml' }, isPrimary: process.env.ROLE === 'primary' };
-  const value = { ...own, problems: [], masked: skip ?? [], unknown: [], version: '', settings: null, isReachable: true };
+  const value = { ...own, headline: '', partial: [], ignored: [], places: [], unreachable: [], problems: [], masked: skip ?? [], unknown: [], version: '', settings: null, isReachable: true };
   process.stdout.write(JSON.stringify({ result: { value } }), () => process.exit());
 });`;
 

@@ -73,10 +73,7 @@ describe('the summary', () => {
   it.each<[CheckStatus[], string]>([
     [['ok'], 'The cluster is healthy.'],
     [['warn', 'warn', 'unknown'], 'The cluster is degraded: 2 warnings, 1 unknown.'],
-    [
-      ['crit', 'unknown'],
-      'The cluster is partly unavailable, or one failure away from an outage or data loss: 1 critical finding, 1 unknown.',
-    ],
+    [['crit', 'unknown'], 'The cluster is unhealthy: 1 critical finding, 1 unknown.'],
     [['unknown'], 'The health of the cluster is unknown: 1 unknown.'],
     [[], 'The health of the cluster is unknown: nothing was checked.'],
   ])('for %j', (statuses, text) => {

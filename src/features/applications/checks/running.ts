@@ -15,14 +15,15 @@ import {
   warn,
 } from '../../../model/checks/check.js';
 import type { Cluster } from '../../../model/cluster.js';
-import type { HostFacts, ServiceFacts } from '../../../model/facts.js';
+import { applicationsAfterFailover } from '../plan/hooks.js';
+import type { FactsByHost, HostFacts, ServiceFacts } from '../../../model/facts.js';
 import { ANY_APPLICATION } from '../../../model/queries/applications.js';
 import { ageByHostClockMs } from '../../streaming/index.js';
 import { formatSecondsOrMinutes } from '../../../model/queries/transactions.js';
 import { formatList, pluralize } from '../../../util/text.js';
 import { checkpointRemedy, deletedRecordsRemedy, failingBatchRemedy, REASSIGN_REMEDY } from '../model/remedies.js';
 import type { ApplicationState, QueryState } from '../model/state.js';
-import { deployedApplicationsOf, type DeployedApplication } from '../plan/deployed.js';
+import { deployedApplicationsOf, stampOn, type DeployedApplication } from '../plan/deployed.js';
 import { impactOfState } from './impact.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { isCrashLooping, FAST_LOOP_SECONDS } from '../../../model/queries/crash-loops.js';
@@ -59,20 +60,24 @@ const applicationState = check({
   impact: impactOfState,
   judge: ({ facts }, resolved, placed, limits) =>
     observed(deployedApplicationsOf({ ...resolved, placed }, facts)).map(
-      (one) => judgeExpectation(one, resolved) ?? judgeService(one, limits) ?? judgeProcess(one, limits),
+      (one) => judgeExpectation(one, resolved, facts) ?? judgeService(one, limits) ?? judgeProcess(one, limits),
     ),
 });
 
 /** Null unless it should run, and only `launch` can bring it back. */
-function judgeExpectation(one: Observed, { deploymentRecord }: ResolvedCluster): Finding | null {
+function judgeExpectation(one: Observed, { cluster, deploymentRecord }: ResolvedCluster, facts: FactsByHost): Finding | null {
   const { application, placed, host, service, target, activeElsewhere } = one;
-  const entry = deploymentRecord.deployments.find(({ component }) => component === placed.instance.component);
-  if (entry === undefined || service.state !== 'absent' || activeElsewhere.length > 0 || application.host !== host.host) return null;
-  const launch = remedy`Run ${ops.launch}.`;
-  const finding = entry.isCarried
-    ? warn(target, 'absent', 'has not been launched since the restore or the failover', launch)
-    : crit(target, 'absent', `was launched on ${entry.host}, and is not installed`, launch);
-  return asRootCause([target], finding);
+  const { instance } = placed;
+  const entry = deploymentRecord.deployments.find(({ component }) => component === instance.component);
+  if (entry === undefined || activeElsewhere.length > 0 || application.host !== host.host) return null;
+  const needsLaunch = (finding: typeof warn, message: string): Finding =>
+    asRootCause([target], finding(target, service.state, message, remedy`Run ${ops.launch}.`));
+  if (service.state === 'absent' && entry.isCarried !== true)
+    return needsLaunch(crit, `was launched on ${entry.host}, and is not installed`);
+  const hasNewState =
+    applicationsAfterFailover(cluster, facts).length > 0 || stampOn(instance.host, application.name, cluster, facts)?.isMoved === true;
+  const isWaiting = service.state === 'absent' || (service.stoppedOnPurpose === true && service.isFinished !== true && hasNewState);
+  return isWaiting ? needsLaunch(warn, 'has not been launched since a restore or a failover') : null;
 }
 
 /** The message of application.state for a crash loop; null without one. */

@@ -21,6 +21,7 @@ describe('the health view', () => {
     );
     expect(toHealthView(health, null)).toEqual({
       status: 'warn',
+      headline: health.impact.headline,
       counts: { ok: 2, warn: 1, crit: 0, unknown: 0 },
       faults: [
         {

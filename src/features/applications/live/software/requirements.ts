@@ -57,9 +57,10 @@ export function readRequirements(file: string, hasPyspark: boolean): Requirement
   const lines = hasPyspark ? withoutPyspark(expanded, isComplete) : expanded;
   const named = lines.filter(({ text }) => !text.startsWith('-'));
   const packages = named.filter(({ isConstraint }) => !isConstraint);
-  const locations = packages.flatMap((line) => wheelLocationOf(line).map((location) => ({ ...line, location })));
+  const located = named.filter(({ isConstraint, text }) => !isConstraint || text.endsWith('.whl'));
+  const locations = located.flatMap((line) => wheelLocationOf(line).map((location) => ({ ...line, location })));
   const localWheels = locations
-    .filter(({ location }) => !URL_START.test(location))
+    .filter(({ location, isConstraint }) => !isConstraint && !URL_START.test(location))
     .map(({ location }) => resolve(dirname(file), location))
     .map((path) => sha256(reading(path, () => readFileSync(path), `Correct its path in ${file}.`)));
   const options = lines.filter(({ text }) => text.startsWith('-')).map(optionOf);

@@ -1,5 +1,6 @@
 package fams.application;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -12,16 +13,14 @@ import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -39,12 +38,15 @@ final class ApplicationGroup implements Assignment {
   private final Properties client;
   /** The brokers' other addresses, separated by commas. */
   private final String advertised;
+  private final GroupConfig marker;
   private Admin admin;
 
   ApplicationGroup(String name, Properties client, String advertised) {
     this.advertised = advertised;
     this.name = name;
     this.client = client;
+    // See markerGroupOf in src/features/applications/model/principals.ts.
+    marker = new GroupConfig(client, "fams-ops-state-of-" + name, MARKER_KEY);
     client.put("client.id", "fams-ops-" + name);
     client.put("default.api.timeout.ms", TIMEOUT_MS);
     client.put("request.timeout.ms", "4000");
@@ -85,20 +87,26 @@ final class ApplicationGroup implements Assignment {
 
   @Override
   public StateMarker stateMarker() throws Hold {
-    ConfigEntry entry = await(admin().describeConfigs(List.of(markerGroup())).values().get(markerGroup())).get(MARKER_KEY);
-    if (entry == null || entry.source() != ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG) return StateMarker.UNKNOWN;
-    return entry.value().equals("earliest") ? StateMarker.STATEFUL : StateMarker.STATELESS;
+    try {
+      String value = marker.read(anyBroker());
+      return value == null ? StateMarker.UNKNOWN : value.equals("earliest") ? StateMarker.STATEFUL : StateMarker.STATELESS;
+    } catch (IOException | KafkaException e) {
+      throw holdFor(e);
+    }
   }
 
   @Override
   public void setStateMarker(boolean hasState) throws Hold {
-    var change = new AlterConfigOp(new ConfigEntry(MARKER_KEY, hasState ? "earliest" : "latest"), AlterConfigOp.OpType.SET);
-    await(admin().incrementalAlterConfigs(Map.of(markerGroup(), List.of(change))).all());
+    try {
+      marker.write(anyBroker(), hasState ? "earliest" : "latest");
+    } catch (IOException | KafkaException e) {
+      throw holdFor(e);
+    }
   }
 
-  /** See markerGroupOf in src/features/applications/model/principals.ts. */
-  private ConfigResource markerGroup() {
-    return new ConfigResource(ConfigResource.Type.GROUP, "fams-ops-state-of-" + name);
+  /** In KRaft, the controller that a client is told of is a random live broker. */
+  private Node anyBroker() throws Hold {
+    return await(admin().describeCluster().controller());
   }
 
   @Override
@@ -170,9 +178,13 @@ final class ApplicationGroup implements Assignment {
     try {
       return future.get();
     } catch (ExecutionException | InterruptedException e) {
-      if (e.getCause() instanceof GroupAuthorizationException) throw new Hold(Hold.Cause.UNASSIGNED, "the application has no ACLs on this host");
-      throw unavailable(e);
+      throw holdFor(e);
     }
+  }
+
+  private static Hold holdFor(Exception failure) {
+    Throwable cause = failure instanceof ExecutionException ? failure.getCause() : failure;
+    return cause instanceof GroupAuthorizationException ? new Hold(Hold.Cause.UNASSIGNED, "the application has no ACLs on this host") : unavailable(failure);
   }
 
   private static Hold unavailable(Exception cause) {
