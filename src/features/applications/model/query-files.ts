@@ -1,5 +1,7 @@
 // Selects the files of a query's checkpoint that belong to a committed batch. See QueryCheckpoint.java.
+import { z } from 'zod';
 import { groupBy } from '../../../util/collections.js';
+import { tryParseJson } from '../../../util/json.js';
 
 /** Leaves out output in the same directory, and hidden files, which are Hadoop's checksums or unfinished. */
 const SPARK_FILE = /^(?:metadata|(?:commits|offsets)\/\d+|(?:sources|state\/\d+)(?:\/\w[\w.=+-]*)+)$/;
@@ -12,13 +14,23 @@ export function isPartOfBatch(path: string, batchId: number): boolean {
   return SPARK_FILE.test(path) && (version === undefined ? Number(BATCH_FILE.exec(path)?.[1] ?? -1) : Number(version) - 1) <= batchId;
 }
 
-/** What Spark would miss when it resumes after the batch; null if nothing. It deletes old files while they are being listed. */
-export function missingFileOf(paths: readonly string[], batchId: number): string | null {
+const metadataSchema = z.object({ conf: z.object({ 'spark.sql.shuffle.partitions': z.coerce.number().positive() }) });
+
+/** Spark can reduce the state partitions of a stopped query, and leaves the files of the dropped ones. */
+const statePartitionsIn = (offsetsFile: string): number =>
+  metadataSchema.safeParse(tryParseJson(offsetsFile.split('\n')[1] ?? '')).data?.conf['spark.sql.shuffle.partitions'] ?? Infinity;
+
+/**
+ * What Spark would miss when it resumes after the batch; null if nothing. It deletes old files while they are being listed.
+ * @param offsetsFile the text of that batch's file in the offset log
+ */
+export function missingFileOf(paths: readonly string[], batchId: number, offsetsFile: string): string | null {
+  const partitions = statePartitionsIn(offsetsFile);
   const log = ['metadata', ...(batchId < 0 ? [] : [`offsets/${batchId}`])].find((path) => !paths.includes(path));
   if (log !== undefined) return log;
   const versions = paths.flatMap((path) => {
     const [, store, version, kind = '', checksum] = STATE_VERSION.exec(path) ?? [];
-    return store === undefined || checksum !== undefined
+    return store === undefined || checksum !== undefined || Number(store.split('/')[2]) >= partitions
       ? []
       : [{ store, version: Number(version), isWhole: ['snapshot', 'zip'].includes(kind) }];
   });

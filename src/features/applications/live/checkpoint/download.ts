@@ -6,7 +6,7 @@ import type { CheckpointCopy, CheckpointDescription, CheckpointSite } from '../.
 import { copyDirOf, isOnDisk } from '../../model/places.js';
 import type { StoredQuery } from '../../model/queries.js';
 import { isPartOfBatch, missingFileOf } from '../../model/query-files.js';
-import { checkpointError, parseProgress, type HostAccess } from './read.js';
+import { checkpointError, contentsOf, parseProgress, type HostAccess } from './read.js';
 import { ScriptStream } from './script-stream.js';
 
 export const TAR_BLOCK = 512;
@@ -56,6 +56,7 @@ async function* copyQuery(access: HostAccess, query: StoredQuery, isKnown: IsKno
     const missing = missingFileOf(
       listed.map(({ name }) => name),
       progress.batchId,
+      contentsOf('offsets', lines)[0] ?? '',
     );
     if (missing !== null) return `lacks ${missing}`;
     const files = listed.filter(({ name }) => isPartOfBatch(name, progress.batchId)).toSorted((a, b) => (a.name < b.name ? -1 : 1));

@@ -55,7 +55,7 @@ async function readSections(
   return sections.map((section) => section.split('\n'));
 }
 
-const contentsOf = (label: string, lines: readonly string[]): readonly string[] =>
+export const contentsOf = (label: string, lines: readonly string[]): readonly string[] =>
   lines.flatMap((line) => (line.startsWith(`${label} `) ? [Buffer.from(line.slice(label.length + 1), 'base64').toString()] : []));
 
 export const readTexts = async (access: HostAccess, paths: readonly string[]): Promise<readonly (string | null)[]> =>
