@@ -4,25 +4,21 @@ import { expect, it } from 'vitest';
 import { writeBesideInventory } from '../support/applications/totals.js';
 import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
 import { hostsWith } from '../support/bed/inventory.js';
-import { KAFKA_4, type StreamingGeneration } from '../support/bed/streaming-generations.js';
+import type { StreamingGeneration } from '../support/bed/streaming-generations.js';
 
 const APPS = '192.168.1.2';
 const STATE = '/home/fams/.fams-ops/fams/checkpoints/billing/starts';
 const NAMES = ['billing', 'mailer'];
 
-const options = (generation: StreamingGeneration): ClusterOptions => {
-  const user = generation === KAFKA_4 && { user: 'shop' };
-  return {
-    hosts: 2,
-    deploy: 'nothing',
-    inventory: {
-      hosts: hostsWith([], [[generation.voter, 'kafka'], []]),
-      topics: [{ name: 'orders', partitions: 1 }],
-      ...(user && { users: [{ name: 'shop', read: ['orders'] }] }),
-      applications: NAMES.map((name) => ({ name, type: 'command' as const, file: `${name}.sh`, host: APPS, ...user })),
-    },
-  };
-};
+const options = ({ voter }: StreamingGeneration): ClusterOptions => ({
+  hosts: 2,
+  deploy: 'nothing',
+  inventory: {
+    hosts: hostsWith([], [[voter, 'kafka'], []]),
+    topics: [{ name: 'orders', partitions: 1 }],
+    applications: NAMES.map((name) => ({ name, type: 'command' as const, file: `${name}.sh`, host: APPS })),
+  },
+});
 
 describeGenerations('programs on a lost host', options, ({ bed, fams, kcat, faults }) => {
   const backup = (): string => join(bed.home, 'backup');
@@ -57,7 +53,8 @@ describeGenerations('programs on a lost host', options, ({ bed, fams, kcat, faul
     expect(await states()).toEqual(['billing crit held', 'mailer ok running']);
     await fams.succeed('restore', backup(), '--applications', 'billing', '--yes');
     await fams.succeed('launch', '--yes');
-    expect(await faults.run(2, ['cat', STATE])).toBe('start\nstart\n');
+    // The held program may have started by itself before the launch restarts it.
+    expect(await faults.run(2, ['cat', STATE])).toMatch(/^(start\n){2,3}$/);
   });
 
   it('are released by one reset', async () => {

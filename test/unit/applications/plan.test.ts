@@ -6,7 +6,7 @@ import {
   renameWarnings,
   writtenFileWarnings,
 } from '../../../src/features/applications/plan/moves.js';
-import { upgradeNotes } from '../../../src/features/applications/plan/upgrade-notes.js';
+import { firstLaunchNotes } from '../../../src/features/applications/plan/upgrade-notes.js';
 import { pendingApplicationNotes } from '../../../src/plan/pending-applications.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
 import { clusterWith, HOSTS, totalsOf } from '../../support/applications/fixtures.js';
@@ -54,7 +54,7 @@ it.each([
     const state = fileOf(JSON.stringify({ state: 'running', pid: 1, at: '', queries }), 0o600);
     const services = { 'app-totals': runningService('', { pid: 1 }) };
     const host = freshHost(HOSTS[0], { services, files: { [path]: fileOf(text, 0o644), [paths.state]: state } });
-    return upgradeNotes(totalsOf(resolved, new Map([[host.host, host]])));
+    return firstLaunchNotes(totalsOf(resolved, new Map([[host.host, host]])));
   };
   expect(notesWith(planned.replace(added, ''))).toEqual(expected.map((pattern): unknown => expect.stringMatching(pattern)));
   expect(notesWith(planned)).toEqual([]);

@@ -128,8 +128,11 @@ describe.each(SHELLS)('%s', (shell) => {
   });
 
   test.each([
-    ['exit 1', /^it exited with status 1 after \d+ s: java.io.IOException: Malformed line: x\n$/],
-    ['kill -9 $$', /^it exited with status 137 \(signal KILL\) after \d+ s\n$/],
+    [
+      'exit 1',
+      /^it exited with status 1 after \d+ s: java.io.IOException: Malformed line: x\n1 \d+ java.io.IOException: Malformed line: x\n$/,
+    ],
+    ['kill -9 $$', /^it exited with status 137 \(signal KILL\) after \d+ s\n137 \d+ \n$/],
   ])('keeps the cause of "%s" after a long life, while the next process runs', { timeout: LONG }, async (end, cause) => {
     const crash = `touch "$HOME/crashed"; printf 'java.io.IOException: Malformed line: \\000\\000x\\n'; ${end}`;
     const it = service(`[ -e "$HOME/crashed" ] || { ${crash}; }; echo begun; ${FOREVER}`);
@@ -201,6 +204,17 @@ describe.each(SHELLS)('%s', (shell) => {
     writeFileSync(join(data, 'free'), `${full}\n`);
     expect((await it.call('restart', '10')).stderr).toContain('the service was not stopped');
     expect(it.text('child')).toBe(child);
+  });
+
+  test('records the cause of an exit if it cannot create a file, as on a full disk', { timeout: LONG }, async () => {
+    const it = service(`[ -e "$0.crash" ] && exit 7; ${FOREVER}`);
+    await it.call('start');
+    const exit = join(it.base, 'run', 'kafka.exit');
+    writeFileSync(exit, 'it exited with status 137 (signal KILL) after 99 s\n137 99\n');
+    mkdirSync(`${exit}.new`);
+    writeFileSync(join(it.base, 'bin', 'kafka.run.crash'), '');
+    process.kill(it.pid('child'), 'SIGTERM');
+    await until(it, 'the exit', () => /^7 \d+ $/m.test(it.text('exit')));
   });
 
   test('leaves the first start on a replacement disk to fams-ops', { timeout: LONG }, async () => {

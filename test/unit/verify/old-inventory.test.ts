@@ -214,6 +214,14 @@ it.each([undefined, '/mnt/shared', { url: 's3a://bucket/spark', accessKeyEnv: 'A
   },
 );
 
+it('backup keeps the checkpoint of a launched application that neither the inventory nor a host has', async () => {
+  const copy = clusterWith(null);
+  const deploymentRecord = { sequence: 1, deployments: [{ component: 'app-totals', host: '10.0.0.2' } as const], damaged: [] };
+  const resolved = { ...resolve(copy), deploymentRecord };
+  const [source] = checkpointSourcesOf({ resolved, facts: hostsAfter([], copy), live: NO_HOSTS }, NO_KAFKA);
+  await expect(source?.plan({ topics: [], exclude: [] })).rejects.toThrow('It was launched on 10.0.0.2');
+});
+
 it('monitor changes no digest, part or deployed file', () => {
   const applications = [{ name: 'a', type: 'command', file: 'a.sh' }];
   const [without, ...others] = [undefined, 'A', 'B'].map((urlEnv) => {

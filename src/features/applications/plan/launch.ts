@@ -19,6 +19,7 @@ import { localCheckpointWarnings, planCheckpointMove, renameWarnings, unfencedCo
 import { planSecrets, type Environment, type SecretsPlan } from './secrets.js';
 import { planFailoverCount, planRequests } from './requests.js';
 import { sparkReleaseWarnings } from './spark-release.js';
+import { firstLaunchNotes } from './upgrade-notes.js';
 import { filterComponents } from '../../../plan/component-filter.js';
 
 export interface ApplicationsPlan {
@@ -137,7 +138,12 @@ function planApplication(
   const assigned = assignedHostsOf(deployed.application, cluster, facts, assignments);
   const move = planCheckpointMove(deployed, resolved, facts, assigned);
   const requests = planRequests(deployed, cluster, facts, assigned);
-  const notes = [...requests.notes, ...unfencedCopyNotes(deployed, cluster, assigned), ...changedKindNotes(deployed)];
+  const notes = [
+    ...requests.notes,
+    ...unfencedCopyNotes(deployed, cluster, assigned),
+    ...changedKindNotes(deployed),
+    ...firstLaunchNotes(deployed),
+  ];
   const warnings = [
     ...localCheckpointWarnings(deployed, cluster),
     ...sparkReleaseWarnings(deployed, cluster, facts, assigned.includesLostHost),

@@ -4,7 +4,7 @@ import { isTemporary } from '../model/places.js';
 import { textOnHost } from '../model/state.js';
 import type { DeployedApplication } from './deployed.js';
 
-export function upgradeNotes({ application: { name }, placed, host, paths, state }: DeployedApplication): readonly string[] {
+export function firstLaunchNotes({ application: { name }, placed, host, paths, state }: DeployedApplication): readonly string[] {
   const properties = placed.layout.files.find(({ path }) => path === `${paths.conf}.kafka.properties`);
   const gains = (line: string): boolean =>
     properties?.text.includes(line) === true && textOnHost(host, properties.path)?.includes(line) === false;

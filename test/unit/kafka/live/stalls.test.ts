@@ -121,6 +121,11 @@ it.each<[string, string, Partial<Scene>]>([
   expect(await outcomeOf({ ...stuck, ...change })).toBe(expected);
 });
 
+it('takes a topic that is never committed for a stall, unless it is a changelog of Quix Streams', async () => {
+  const outcomeIn = (topic: string): Promise<string> => outcomeOf({ ...stuck, offsets: [{ topic, committed: null }], events: [joined] });
+  expect([await outcomeIn('t'), await outcomeIn('changelog__g--t--default')]).toEqual(['consumer', 'ok']);
+});
+
 it('reads neither a log nor the samples for a group that keeps up', async () => {
   const readSamples = vi.fn<StallInputs['readSamples']>();
   expect(await outcomeOf({ ...stuck, logs: [[1950, 3]], events: null }, { readSamples })).toBe('ok');

@@ -114,8 +114,8 @@ final class Checkpoint {
       return;
     }
     String[] lines = text.split("\n");
-    String start = lines.length < 2 ? "none" : lines[1];
-    if (start.equals("fresh") || marker == StateMarker.STATELESS && (start.equals("lost") || start.equals("none"))) {
+    String start = lines.length < 2 ? "lost" : lines[1];
+    if (start.equals("fresh") || marker == StateMarker.STATELESS && start.equals("lost")) {
       write(new Properties());
       Files.delete(stamp);
     }

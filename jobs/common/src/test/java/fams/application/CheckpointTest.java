@@ -77,12 +77,12 @@ public class CheckpointTest {
     assertEquals("missing", decideOnNewHost(StateMarker.STATEFUL, null));
     assertEquals("starts", decideOnNewHost(StateMarker.STATEFUL, "fresh\n"));
     assertEquals("starts", decideOnNewHost(StateMarker.UNKNOWN, null));
-    for (String stamp : new String[] {"", "lost\nmoved\n", "none\nmoved\n"}) {
+    for (String stamp : new String[] {"", "lost\nmoved\n"}) {
       assertEquals("starts", decideOnNewHost(StateMarker.STATELESS, stamp));
       assertEquals("missing", decideOnNewHost(StateMarker.UNKNOWN, stamp));
       assertEquals("missing", decideOnNewHost(StateMarker.STATEFUL, stamp));
     }
-    assertEquals("missing", decideOnNewHost(StateMarker.STATELESS, "s1\n"));
+    for (String stamp : new String[] {"s1\n", "none\nmoved\n"}) assertEquals("missing", decideOnNewHost(StateMarker.STATELESS, stamp));
   }
 
   @Test
