@@ -1,6 +1,7 @@
 // Facts: the observed state of a host, gathered by one script in each run. They are immutable and never contain desired state.
 import type { ByComponent, ComponentName, ComponentNames, HostName } from './cluster.js';
 import type { DataDirScan } from './damage.js';
+import type { LogErrors } from './log-errors.js';
 
 /** Omits hosts whose facts could not be gathered. */
 export type FactsByHost = ReadonlyMap<HostName, HostFacts>;
@@ -269,14 +270,6 @@ export interface ServiceFacts {
   readonly children: readonly ChildJvm[];
   /** Errors in the log since the start; null if the service is not running or the host does not have its role. */
   readonly complaints: LogErrors | null;
-}
-
-/** Log lines that a healthy service never writes. Only the tail of the log is searched. */
-export interface LogErrors {
-  /** False if the log is missing or unreadable. */
-  readonly readable: boolean;
-  readonly count: number;
-  readonly newest: string | null;
 }
 
 export interface ChildJvm {

@@ -1,5 +1,6 @@
 import type { ByComponent } from '../../model/cluster.js';
-import type { ChildJvm, HostFacts, HostFactsRequest, RunningJvmFacts, ServiceFacts, LogErrors } from '../../model/facts.js';
+import type { ChildJvm, HostFacts, HostFactsRequest, RunningJvmFacts, ServiceFacts } from '../../model/facts.js';
+import type { LogErrors } from '../../model/log-errors.js';
 import type { ParsedScriptOutput } from './records.js';
 import { isApplication } from '../../model/queries/applications.js';
 import { javaMajor } from '../../model/queries/java.js';

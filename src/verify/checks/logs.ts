@@ -2,7 +2,7 @@ import type { ComponentName } from '../../model/cluster.js';
 import { ok, unknown, warn, remedy, ops, conditional, on, reads, check, facts } from '../../model/checks/check.js';
 import { pluralize } from '../../util/text.js';
 import type { Finding } from '../../model/check.js';
-import type { LogErrors } from '../../model/facts.js';
+import type { LogErrors } from '../../model/log-errors.js';
 
 export const hostLogs = check({
   id: 'host.logs',

@@ -79,7 +79,7 @@ const tests: Scenario['tests'] = ({ bed, generation, fams, faults, kcat }, upgra
   });
 
   it('provision names the cost of flushing, and restarts only what the table lists', async () => {
-    expect((await fams.run('plan')).result.warnings).toContainEqual(expect.objectContaining({ key: 'flush.messages' }));
+    expect(JSON.stringify((await fams.run('plan')).result.warnings)).toContain('kafka.durability: replicate');
     await upgrade.provision(BEFORE_LAUNCH, 'downtime');
   });
 

@@ -139,6 +139,9 @@ describe.each(SHELLS)('%s', (shell) => {
     const supervisor = join(it.base, 'bin', 'supervise.sh');
     writeFileSync(supervisor, readFileSync(supervisor, 'utf8').replace('long_life=60', 'long_life=0'));
     shortenBackoff(it);
+    // As on a full disk, the record of an earlier exit cannot be replaced by a new file.
+    mkdirSync(join(it.base, 'run', 'kafka.exit.new'), { recursive: true });
+    writeFileSync(join(it.base, 'run', 'kafka.exit'), 'an earlier exit\n');
     await it.call('boot');
     await until(it, 'the second start', () => it.out.includes('begun'));
     expect(it.text('exit')).toMatch(cause);
@@ -204,17 +207,6 @@ describe.each(SHELLS)('%s', (shell) => {
     writeFileSync(join(data, 'free'), `${full}\n`);
     expect((await it.call('restart', '10')).stderr).toContain('the service was not stopped');
     expect(it.text('child')).toBe(child);
-  });
-
-  test('records the cause of an exit if it cannot create a file, as on a full disk', { timeout: LONG }, async () => {
-    const it = service(`[ -e "$0.crash" ] && exit 7; ${FOREVER}`);
-    await it.call('start');
-    const exit = join(it.base, 'run', 'kafka.exit');
-    writeFileSync(exit, 'it exited with status 137 (signal KILL) after 99 s\n137 99\n');
-    mkdirSync(`${exit}.new`);
-    writeFileSync(join(it.base, 'bin', 'kafka.run.crash'), '');
-    process.kill(it.pid('child'), 'SIGTERM');
-    await until(it, 'the exit', () => /^7 \d+ $/m.test(it.text('exit')));
   });
 
   test('leaves the first start on a replacement disk to fams-ops', { timeout: LONG }, async () => {

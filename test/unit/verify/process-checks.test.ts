@@ -1,7 +1,8 @@
 // host.java, host.memory and host.logs: the runtime, memory and logs of running processes.
 import { describe, expect, it } from 'vitest';
 import type { CheckReport } from '../../../src/model/check.js';
-import type { LogErrors, HostFacts, RunningJvmFacts, ServiceFacts } from '../../../src/model/facts.js';
+import type { HostFacts, RunningJvmFacts, ServiceFacts } from '../../../src/model/facts.js';
+import type { LogErrors } from '../../../src/model/log-errors.js';
 import { hostJava } from '../../../src/verify/checks/java.js';
 import { hostLogs } from '../../../src/verify/checks/logs.js';
 import { hostMemory } from '../../../src/verify/checks/memory.js';

@@ -39,19 +39,7 @@ export function observationsOf(
   const { cluster, settings, jobs, failures } = state;
   const isIgnored = ({ check }: Problem): boolean => checks.results.some((one) => one.cluster === cluster && one.ignored.includes(check));
   if (checks.isCutOff === true) return { problems: [cutOffProblemOf(cluster, checks)], isHidden: () => true, isIgnored, isCutOff: true };
-  const ofChecks = [
-    ...checks.failed.map(({ cluster: name, inventory, error: { message, remedy } }) =>
-      ownProblem({
-        cluster: name,
-        severity: 'critical',
-        check: 'monitor.check',
-        target: inventory,
-        message: `the cluster is not being checked. ${message}`,
-        remedy,
-      }),
-    ),
-    ...withPeersExcuse(checks.results.flatMap(({ problems }) => problems)),
-  ];
+  const ofChecks = problemsOfChecks(checks);
   const backups = targets.flatMap((target) => {
     const job = jobs[target.directory];
     return job === undefined
@@ -98,6 +86,20 @@ export function observationsOf(
     },
   };
 }
+
+const problemsOfChecks = (checks: Checks): readonly Problem[] => [
+  ...checks.failed.map(({ cluster: name, inventory, error: { message, remedy } }) =>
+    ownProblem({
+      cluster: name,
+      severity: 'critical',
+      check: 'monitor.check',
+      target: inventory,
+      message: `the cluster is not being checked. ${message}`,
+      remedy,
+    }),
+  ),
+  ...withPeersExcuse(checks.results.flatMap(({ problems }) => problems)),
+];
 
 /** A rolling restart of either cluster interrupts the mirror, and only that cluster has the lock. */
 function withPeersExcuse(problems: readonly Problem[]): readonly Problem[] {

@@ -94,7 +94,7 @@ export class ProgramCarrier implements Carrier {
     const { source, target, handover } = this;
     if ((source ?? target)?.isCache === true) return { kind: 'clear' };
     const own = await filesOf(source, handover);
-    if (!source?.program || own === null || !own.isCurrent) {
+    if (!source?.program || !own?.isCurrent) {
       const theirs = await filesOf(target, handover).catch((error: unknown) => void reasonOf(error));
       if (theirs?.isCurrent === true && theirs.files.hasState) {
         this.warnings = [keepsOwnWarning(handover)];

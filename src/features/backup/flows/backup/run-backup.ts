@@ -66,8 +66,7 @@ const CONTINUED_WITHOUT_MANIFEST = 'The directory had no intact manifest, so thi
 
 /** @throws AppError NOT_READY if a partition could not be read; the others are saved, and the manifest says what is missing */
 export async function runBackup(source: BackupSource, request: BackupRequest, flow: FlowOptions): Promise<BackupResult> {
-  const { dir, keepMs, checkEveryMs } = request;
-  const now = Date.now();
+  const [{ dir, keepMs, checkEveryMs }, now] = [request, Date.now()];
   let ids = await source.log.ids();
   const owner = { source: source.name, clusterId: ids.cluster, isLegacy: source.isLegacy };
   const { identity, manifest: previous } = await claimDirectory(dir, owner);

@@ -82,10 +82,7 @@ export async function planRestore(backup: CombinedBackup, request: RestoreReques
   const feature = await target.participant(backup.manifest, topics, request);
   const context = checkpointRestoreContextOf(backup, request, topics, target);
   const applications = request.staging ? [] : await target.planCheckpoints(context);
-  const deployments = [
-    ...((context.isWholeBackup ? backup.manifest.deployments : undefined) ?? []),
-    ...applications.flatMap(({ name, apply }) => (apply === null ? [] : applicationComponentOf(name))),
-  ];
+  const deployments = deploymentsOf(context.isWholeBackup ? (backup.manifest.deployments ?? []) : [], applications);
   if (feature.names.length === 0 && applications.every(({ apply }) => apply === null)) requireWork(topics, groups, request);
   if (!request.staging) notes.push(...groupNotes(topics, groups, await readTargetGroups(target), target.now));
   const partial = [...problems].map((reason) => `The last backup was partial. ${reason}`);
@@ -160,3 +157,9 @@ async function requireSplittable(slice: BatchSlice, maxBytes: number): Promise<v
   const batches = producibleBatches([slice], { maxBytes });
   while ((await batches.next()).done !== true);
 }
+
+/** An application that gets a checkpoint has run, also if the backup has no deployment record. */
+const deploymentsOf = (saved: readonly string[], applications: readonly ApplicationRestore[]): readonly string[] => [
+  ...saved,
+  ...applications.flatMap(({ name, apply }) => (apply === null ? [] : applicationComponentOf(name))),
+];
