@@ -17,6 +17,7 @@ export interface TarFile {
 /** The mtime is not 0, because tar warns about implausibly old timestamps. templates/scripts/written-files.sh depends on its value. */
 const REPRODUCIBLE = { mtime: new Date('2015-03-11T00:00:00Z'), dirMode: 0o755 };
 const BLOCK_BYTES = 512;
+const NAME_BYTES = 100;
 
 /** `stored` suits jars, which gzip takes long to shrink by a tenth. */
 export type Compression = 'stored' | 'compressed';
@@ -61,6 +62,8 @@ function parentFoldersOf(path: string): readonly string[] {
 /** A path that does not fit in the basic header goes into a preceding PAX header. */
 function* header(data: HeaderData): Generator<Buffer> {
   const block = Buffer.alloc(BLOCK_BYTES);
-  if (new Header({ ...data, uid: 0, gid: 0, uname: 'root', gname: 'root' }).encode(block)) yield new Pax(data).encode();
+  const needsPax = new Header({ ...data, uid: 0, gid: 0, uname: 'root', gname: 'root' }).encode(block);
+  // A path that is split over two fields loses its final slash, by which bundle.sh tells a directory from a file.
+  if (needsPax || (data.type === 'Directory' && Buffer.byteLength(data.path ?? '') >= NAME_BYTES)) yield new Pax(data).encode();
   yield block;
 }
