@@ -77,6 +77,13 @@ demote_incomplete() {
   sh "$base/bin/demote.sh" "$base"
 }
 
+# yield_memory: when memory runs out, Linux kills applications and Spark, with all their children, before any node of Kafka.
+yield_memory() {
+  case $component in
+    app-* | spark-worker | producer | calculator) { echo 1000 >/proc/self/oom_score_adj; } 2>/dev/null ;;
+  esac
+}
+
 launch() {
   note_marks
   save_watermarks
@@ -104,6 +111,7 @@ launch() {
     [ ! -e "$run.down" ] || exit 0
     await_peer_names
     demote_incomplete
+    yield_memory
     exec sh "$base/bin/$component.run"
   ) </dev/null >>"$out" 2>&1 &
   child=$!

@@ -57,6 +57,11 @@ describeGenerations('programs on a lost host', options, ({ bed, fams, kcat, faul
     expect(await faults.run(2, ['cat', STATE])).toMatch(/^(start\n){2,3}$/);
   });
 
+  it('are the first that Linux kills for memory', async () => {
+    const scores = 'for pid in $(pgrep -x sleep); do grep -qa 86400 /proc/$pid/cmdline && cat /proc/$pid/oom_score_adj; done; true';
+    expect(await faults.run(2, ['sh', '-c', scores])).toBe('1000\n1000\n');
+  });
+
   it('are released by one reset', async () => {
     await replaceHost();
     await fams.succeed('applications', 'reset', ...NAMES, '--yes');

@@ -133,7 +133,9 @@ describeCluster('the files of a plain program', options, ({ bed }) => {
     await bed.boot(3);
     expect((await west.fams.fail(1, 'NOT_READY', 'launch')).what).toContain('is outdated');
     await west.fams.succeed('applications', 'reset', 'counter', '--yes');
-    await launch(west);
+    // The other cluster is still lost.
+    await west.fams.exitWith(3, 'launch', '--yes');
+    await west.fams.succeed('verify', '--only', 'application');
   });
 });
 
