@@ -88,6 +88,9 @@ const { minPython, ...pyspark } = await withTempDirectory(options.cacheDir, insp
 await ensureLock('pyspark', () => pyspark);
 await writeJson(
   RELEASES,
-  [...releases.filter((release) => release.version !== version), { version, minPython }].toSorted((a, b) => compare(a.version, b.version)),
+  [
+    ...releases.filter((release) => release.version !== version),
+    { ...releases.find((release) => release.version === version), version, minPython },
+  ].toSorted((a, b) => compare(a.version, b.version)),
 );
 progress('Now run "npm run schema" and "npm run test:full".');

@@ -124,6 +124,8 @@ export interface ComponentSpec {
   /** Names of the directories, under the host's `home` path, that the component's software is unpacked into. */
   softwareDirs(software: SoftwareVersions): readonly string[];
   readonly minJava: number;
+  /** Gives a version if the release is known to fail on later ones. */
+  readonly maxJava?: (software: Cluster['software']) => number | undefined;
   /** Null for a component without data directories. */
   readonly deployedConfig: DeployedConfigReader | null;
   /** The port of its Prometheus exporter: the key under `metrics` in the inventory, the default, and who listens on it. */

@@ -37,6 +37,7 @@ export interface HostFactsRequest {
 /** The major versions of Java that all components of a host support. */
 export interface JavaVersionRange {
   readonly min: number;
+  readonly max?: number;
   /** Java versions that fams-ops was tested with, which are preferred. */
   readonly tested: readonly number[];
 }

@@ -8,7 +8,7 @@ export { UTF8_JVM_OPTIONS } from './spark/encoding.js';
 export { masterUrl, sparkBaseEnvironment, sparkEnvironment, sparkScratchDir } from './spark/paths.js';
 export { JOBS_JAR, sparkBundle, sparkCdsArchive, sparkInstallDirs, sparkJarsClasspath, streamingJobsBundle } from './spark/software.js';
 export { sparkGenerationOf, supportedSparkVersions } from './spark/generations.js';
-export { minPythonOf, namedSparkReleaseOf, perSparkRelease, sparkMinorOf } from './spark/releases.js';
+export { maxJavaOf, minPythonOf, namedSparkReleaseOf, perSparkRelease, sparkMinorOf } from './spark/releases.js';
 export { streamingSpecsFor } from './specs.js';
 export { HOT_LIST_CHANGES, HOT_LIST_EFFECTS } from './hot-list/actions.js';
 export { formatFilterReasons } from './hot-list/record-counts.js';

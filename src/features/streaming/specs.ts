@@ -1,3 +1,4 @@
+import { maxJavaOf } from './spark/releases.js';
 import type { KafkaRelease } from '../../kafka/index.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { calculatorSpec } from './calculator/spec.js';
@@ -14,5 +15,12 @@ export function streamingSpecsFor({ specs: kafka, sparkVersion }: KafkaRelease):
   const { keys, minJava } = sparkGenerationOf({ software: { spark: { version: sparkVersion } } });
   const specs = [sparkMasterSpec, sparkWorkerSpec, producerSpec, calculatorSpec];
   const known = [...kafka, ...specs].map(({ name }) => name);
-  return specs.map((spec) => ({ ...spec, ...STATELESS, keys, minJava, needs: spec.needs.filter((name) => known.includes(name)) }));
+  return specs.map((spec) => ({
+    ...spec,
+    ...STATELESS,
+    keys,
+    minJava,
+    maxJava: maxJavaOf,
+    needs: spec.needs.filter((name) => known.includes(name)),
+  }));
 }

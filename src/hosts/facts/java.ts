@@ -19,8 +19,8 @@ export function chooseJava(
   fit: JavaVersionRange | undefined,
   { running, scripted }: JavaInUse,
 ): JavaFacts | null {
-  const { min, tested }: JavaVersionRange = fit ?? { min: 0, tested: [] };
-  const compatible = javas.filter(({ major }) => major >= min);
+  const { min, max = Infinity, tested }: JavaVersionRange = fit ?? { min: 0, tested: [] };
+  const compatible = javas.filter(({ major }) => major >= min && major <= max);
   const isRunning = ({ home }: JavaFacts): boolean => running.includes(home);
   const isScripted = ({ home, link }: JavaFacts): boolean => scripted.some((java) => java.home === home || java.home === link);
   const hasScriptedMajor = ({ major }: JavaFacts): boolean => scripted.some((java) => java.major === major);

@@ -12,10 +12,16 @@ export const TESTED_JAVA_VERSIONS: readonly number[] = [
 ].toSorted((a, b) => a - b);
 
 /** Considers both the Kafka and the Spark roles, whichever is being deployed, because all services on a host share one Java. */
-export function supportedJavaRange(roles: readonly ComponentName[], specs: readonly ComponentSpec[]): JavaVersionRange {
+export function supportedJavaRange(
+  roles: readonly ComponentName[],
+  specs: readonly ComponentSpec[],
+  software?: Cluster['software'],
+): JavaVersionRange {
   const here = specs.filter(({ name }) => roles.includes(name));
+  const limits = here.flatMap(({ maxJava }) => (software && maxJava?.(software)) ?? []);
   return {
     min: Math.max(0, ...here.map(({ minJava }) => minJava)),
+    ...(limits.length > 0 && { max: Math.min(...limits) }),
     tested: TESTED_JAVA_VERSIONS,
   };
 }

@@ -205,7 +205,7 @@ export function buildHostFactsRequest(
     home: host.home,
     base: baseDirOf(assumed.cluster, host),
     javaHome: planJavaInstall(assumed.cluster, host, assumed.bundles)?.dir ?? host.java.home,
-    javaRange: supportedJavaRange(host.roles, assumed.specs),
+    javaRange: supportedJavaRange(host.roles, assumed.specs, assumed.cluster.software),
     files: [
       ...all((layout) => [
         ...layout.files.map((file) => file.path),

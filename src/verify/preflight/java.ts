@@ -1,9 +1,9 @@
 import { check, facts, crit, ok, unknown, warn, remedy, reads } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
-import type { ComponentSpec, Instance, SoftwareArchiveIdentity } from '../../model/component.js';
-import type { HostFacts, JavaFacts } from '../../model/facts.js';
+import type { Instance, SoftwareArchiveIdentity } from '../../model/component.js';
+import type { HostFacts, JavaFacts, JavaVersionRange } from '../../model/facts.js';
 import { installedJavaOf } from '../../model/queries/java.js';
-import type { PlacedInstance } from '../../model/resolved.js';
+import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import { TESTED_JAVA_VERSIONS, supportedJavaRange } from '../../plan/resolve/java-fit.js';
 import { installJavaRemedy } from '../java-remedy.js';
 import { evaluateEachHost } from './hosts.js';
@@ -19,16 +19,17 @@ export const hostJavaFits = check({
     'fams-ops uses java.bundle or java.home from the inventory, and otherwise searches JAVA_HOME, the PATH, /usr/lib/jvm, /usr/java and ' +
     '/opt. Services keep their current Java. Otherwise fams-ops picks the newest tested version that all roles of the host support, ' +
     `or else the newest compatible one. Java ${TESTED} are tested; another compatible version is a warning. Critical if Java is ` +
-    'missing or too old for a component, or if java.bundle is built for another CPU or C library.',
-  judge: ({ facts }, resolved) => evaluateEachHost(facts, resolved, (host, placed) => judgeJava(host, placed, resolved.specs)),
+    'missing, too old or too new for a component, or if java.bundle is built for another CPU or C library.',
+  judge: ({ facts }, resolved) => evaluateEachHost(facts, resolved, (host, placed) => judgeJava(host, placed, resolved)),
 });
 
-function judgeJava(host: HostFacts, placed: readonly PlacedInstance[], specs: readonly ComponentSpec[]): readonly Finding[] {
+function judgeJava(host: HostFacts, placed: readonly PlacedInstance[], { specs, cluster }: ResolvedCluster): readonly Finding[] {
   const roles = placed.map(({ instance }) => instance.component);
-  const { min } = supportedJavaRange(roles, specs);
+  const range = supportedJavaRange(roles, specs, cluster.software);
+  const { min } = range;
   const instance = placed[0]?.instance;
   if (instance === undefined || min === 0) return [];
-  if (instance.javaBundle !== undefined) return [judgeBundle(host, instance, instance.javaBundle.bundle, min)];
+  if (instance.javaBundle !== undefined) return [judgeBundle(host, instance, instance.javaBundle.bundle, range)];
   const configured = instance.host.java.home;
   const fix =
     configured === null
@@ -37,10 +38,11 @@ function judgeJava(host: HostFacts, placed: readonly PlacedInstance[], specs: re
   if (host.java === null) return [crit(host.host, null, `no Java was found${configured === null ? '' : ` in ${configured}`}`, fix)];
   const { major, version, home } = host.java;
   if (major < min) return [crit(host.host, major, `found Java ${version} (${home}), but Java ${min} or later is required`, fix)];
-  return [judgeTested(host.host, host.java, home)];
+  return [judgeTooNew(host.host, host.java, range) ?? judgeTested(host.host, host.java, home)];
 }
 
-function judgeBundle(host: HostFacts, instance: Instance, { platform }: SoftwareArchiveIdentity, min: number): Finding {
+function judgeBundle(host: HostFacts, instance: Instance, { platform }: SoftwareArchiveIdentity, range: JavaVersionRange): Finding {
+  const { min } = range;
   const installed = installedJavaOf(instance, host);
   if (platform === undefined && installed === null)
     return unknown(host.host, 'the archive of java.bundle is not on this machine', remedy`Fetch it with ${reads('fams-ops bundle')}.`);
@@ -58,7 +60,12 @@ function judgeBundle(host: HostFacts, instance: Instance, { platform }: Software
       `java.bundle has Java ${version}, but Java ${min} or later is required`,
       'Set java.bundle to a newer Java.',
     );
-  return judgeTested(host.host, installed ?? instance.java, 'java.bundle');
+  return judgeTooNew(host.host, installed ?? instance.java, range) ?? judgeTested(host.host, installed ?? instance.java, 'java.bundle');
+}
+
+function judgeTooNew(host: string, { major, version }: JavaFacts, { max = Infinity }: JavaVersionRange): Finding | null {
+  const fix = `Install Java ${max}, and name it in java.home or java.bundle if you have set one of these. Or choose a later spark.version.`;
+  return major > max ? crit(host, major, `found Java ${version}, but this release of Spark needs Java ${max} or earlier`, fix) : null;
 }
 
 function judgeTested(host: string, { major, version }: JavaFacts, where: string): Finding {

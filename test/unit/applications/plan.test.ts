@@ -31,6 +31,12 @@ it('makes every Java client of an application read committed records, except a s
   ]);
 });
 
+it("overrides the security protocol in a Spring Boot jar's own settings", () => {
+  const text = totalsOf(resolvedWith({})).placed.layout.files.find(({ path }) => path.endsWith('.spring.properties'))?.text;
+  for (const scope of ['', 'consumer.', 'producer.', 'streams.', 'admin.'])
+    expect(text).toContain(`spring.kafka.${scope}security.protocol=SSL`);
+});
+
 it('makes both producers of Kafka 0.8 wait for all in-sync replicas', () => {
   const { files } = totalsOf(resolveClusterFromInventory(clusterWith({}, { kafka: '0.8.2.1' }))).placed.layout;
   expect(files.find(({ path }) => path.endsWith('.kafka.properties'))?.text).toContain('\nrequest.required.acks=-1\nacks=all\n');

@@ -100,6 +100,10 @@ const springEntries = (brokers: string, entries: Entries, isolation: Entries): E
     [`spring.kafka.${scope}bootstrap-servers`, brokers],
     ...entries.map(([key, value]) => [`spring.kafka.${scope}properties.${key}`, value] as const),
   ]),
+  // Since Spring Boot 3.5, these win over the properties above.
+  ...['', 'consumer.', 'producer.', 'streams.', 'admin.'].flatMap((scope) =>
+    entries.filter(([key]) => key === 'security.protocol').map(([key, value]) => [`spring.kafka.${scope}${key}`, value] as const),
+  ),
   ...['consumer', 'streams'].flatMap((scope) =>
     isolation.map(([key, value]) => [`spring.kafka.${scope}.properties.${key}`, value] as const),
   ),

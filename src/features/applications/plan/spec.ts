@@ -74,6 +74,7 @@ function specOf(application: Application, cluster: Cluster): ComponentSpec {
     ...bareApplicationSpec(applicationComponentOf(application.name)),
     ...(sharedStorageOf(application, cluster) && { needs: [KAFKA_COMPONENT, 'spark-worker'] }),
     minJava,
+    ...(usesSpark(application) && { maxJava: spark.maxJavaOf }),
     ...(!hasLegacyClient && { principals: (current) => current.hosts.map((host) => principalOf(application, current, host)) }),
     layout: (instance, resolved) => layoutOf(application, instance, resolved),
   };

@@ -24,3 +24,7 @@ export function perSparkRelease(path: string, cluster: Selection): string {
   const release = namedSparkReleaseOf(cluster);
   return release === null ? path : `${path}-${release}`;
 }
+
+/** Undefined unless the release is known to fail on a later Java. */
+export const maxJavaOf = ({ spark }: Cluster['software']): number | undefined =>
+  releases.find(({ version }) => version === spark.version)?.maxJava;

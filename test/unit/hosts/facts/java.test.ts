@@ -1,6 +1,8 @@
 // Choosing among the Java installations of a host.
 import { specs } from '../../../support/fixtures/specs.js';
 import { expect, it } from 'vitest';
+import { clusterSpecsOf } from '../../../../src/registry/specs.js';
+import { clusterWith } from '../../../support/applications/fixtures.js';
 import { chooseJava, withStableLink, type JavaInUse } from '../../../../src/hosts/facts/java.js';
 import type { JavaFacts } from '../../../../src/model/facts.js';
 import { javaMajor } from '../../../../src/model/queries/java.js';
@@ -55,4 +57,10 @@ it.each([
 ])('finds the link that survives an update of Java %s in %s', (version, dir, links, expected) => {
   const path = (name: string): string => `/usr/lib/jvm/${name}`;
   expect(withStableLink(java(version, path(dir)), links.map(path)).link).toBe(expected === null ? undefined : path(expected));
+});
+
+it('passes over a Java that is too new for the release of Spark, even if it is in use', () => {
+  const cluster = clusterWith(null, { spark: '4.1.4' });
+  const range = supportedJavaRange(['spark-worker'], clusterSpecsOf(cluster), cluster.software);
+  expect(chooseJava(ALL, range, { ...UNUSED, running: ['/j/25.0.1'] })?.version).toBe('17.0.15');
 });
