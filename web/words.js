@@ -138,12 +138,10 @@ const german = {
   live: 'live',
   ago: (age) => `vor ${age}`,
   cut: 'Keine Verbindung zu fams-ops. Die Daten unten sind veraltet.',
-  state: {
-    ok: 'Der Cluster läuft fehlerfrei.',
-    warn: 'Der Cluster ist beeinträchtigt.',
-    crit: 'Der Cluster ist für einige Clients nicht verfügbar, oder beim nächsten Fehler drohen Ausfall oder Datenverlust.',
-    unknown: 'Der Zustand des Clusters ist unbekannt.',
-  },
+  state: (status, headline) =>
+    status === 'ok'
+      ? 'Der Cluster läuft fehlerfrei.'
+      : `${{ warn: 'Der Cluster ist beeinträchtigt', crit: 'Der Cluster ist gestört', unknown: 'Der Zustand des Clusters ist unbekannt' }[status]}: ${headline}`,
   first: 'Cluster wird geprüft …',
   old: (age) => `Der Zustand des Clusters ist unbekannt: Die letzte Prüfung liegt ${age} zurück.`,
   word: { ok: 'OK', warn: 'Warnung', crit: 'kritisch', unknown: 'unbekannt' },

@@ -7,6 +7,9 @@ const COUNTED = 'base64 cat chmod cut date find grep head ln ls mkdir mv rm rmdi
   ' ',
 );
 
+/** No script waits for it, so a kill there would not fail the script. */
+const BACKGROUND_SYNC = '[ "$1" != -f ] || exit 0';
+
 export class KillPoints {
   readonly host = new TestHost('dash');
   private readonly taken = join(this.host.dir, 'taken');
@@ -15,6 +18,7 @@ export class KillPoints {
     // Commands in a pipeline run concurrently, so each atomically claims the next free number.
     for (const name of COUNTED) {
       const text = `#!/bin/sh
+        ${name === 'sync' ? BACKGROUND_SYNC : ''}
         set -C
         n=1
         until { true >'${this.taken}'/$n; } 2>/dev/null; do n=$((n + 1)); done

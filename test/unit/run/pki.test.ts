@@ -83,7 +83,7 @@ class Hosts {
             files: Object.fromEntries(
               own
                 .filter(([path]) => !isKey(path))
-                .map(([path, text]): [string, FileFacts] => [path, fileOf(text, /\.(run|sh)$/.test(path) ? 0o755 : 0o644)]),
+                .map(([path, text]): [string, FileFacts] => [path, fileOf(text, /\.(run|sh|before)$/.test(path) ? 0o755 : 0o644)]),
             ),
             secrets: Object.fromEntries(
               own

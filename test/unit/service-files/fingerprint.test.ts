@@ -56,7 +56,8 @@ describe('withoutComments', () => {
         .replace('${moreProtocols}', '')
         // 0.9.0 restarts the brokers of Kafka 4 once, for these timeouts and for their log of failed logins.
         .replace('controller.quorum.request.timeout.ms=1000\nbroker.heartbeat.interval.ms=1000\n', '')
-        // 0.11.0 restarts the brokers of both generations once, for the retention of offsets and for flushing.
+        // 0.11.0 restarts the brokers of both generations once, for the retention of offsets, for flushing and for logins.
+        .replace('connections.max.reauth.ms=3600000\n', '')
         .replace('offsets.retention.minutes=525600\n${flush}', '')
         .replace(/^\$\{watermarks\}[^]*/m, '')
         // Another way to name the same Java restarts nothing; see java-home.test.ts.

@@ -36,7 +36,7 @@ public class ScheduleTest {
       now += random.nextInt(70) * MINUTE;
       int outcome = random.nextInt(4);
       if (Files.exists(settings.runFile("exit"))) Files.setLastModifiedTime(settings.runFile("exit"), FileTime.fromMillis(0));
-      if (outcome < 2) LocalFiles.replace(settings.runFile(outcome == 0 ? "succeeded" : "exit"), "it exited with status 1 after 9 s", false);
+      if (outcome < 2) LocalFiles.replace(settings.runFile(outcome == 0 ? "succeeded" : "exit"), "it exited with status 1 after 9 s\n1 9 \n", false);
       if (outcome == 2) settings = settings(step);
       if (outcome < 3) hasFailure = outcome == 1;
       schedule = new Schedule(settings, now);
