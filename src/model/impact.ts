@@ -19,6 +19,7 @@ export type ClientImpactKind =
 export type WorkloadImpactKind =
   | 'application-down'
   | 'application-probably-down'
+  | 'application-cut-off'
   | 'application-stalled'
   | 'application-run-failed'
   | 'application-denied'

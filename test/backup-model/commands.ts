@@ -39,7 +39,9 @@ export type RestoreFlags = Partial<
   Pick<RestoreOptions, 'topics' | 'exclude' | 'copy' | 'allowDataLoss' | 'as' | 'until' | 'staging' | 'applications' | 'showPlan'>
 >;
 
-const KAFKA_4 = kraftCluster({ hosts: ['10.0.0.1', '10.0.0.2', '10.0.0.3'] }).resolved;
+const { resolved: KRAFT } = kraftCluster({ hosts: ['10.0.0.1', '10.0.0.2', '10.0.0.3'] });
+const INTERN = { name: 'intern', read: ['public-*'], write: [], groups: [], transactions: [] };
+const KAFKA_4 = { ...KRAFT, cluster: { ...KRAFT.cluster, users: [INTERN] } };
 const KAFKA_08 = resolvedCluster({ topics: [] });
 
 const flowOptions = (signal: AbortSignal): FlowOptions => ({

@@ -37,9 +37,7 @@ beforeEach(() => {
   dir = mkdtempSync(join(tmpdir(), 'fams-ops-defaults-'));
   useCluster(new MemoryCluster(false));
 });
-afterEach(() => {
-  rmSync(dir, { recursive: true });
-});
+afterEach(() => rmSync(dir, { recursive: true }));
 
 describe('retention', () => {
   const valuesAfter = (ms: number, name: string): readonly (string | null)[] => {
@@ -107,6 +105,12 @@ it('does not let a migration end with exit code 0 while an open transaction hold
   await backUp();
   await restore(target);
   expect(valuesOf(target, 'orders')).toEqual(['a', 'b']);
+});
+
+it('does not let --as give records to a user who could not read them', async () => {
+  write(east, 'payroll', ['a']);
+  await backUp();
+  expect(await commands.restore(east, { topics: ['payroll'], as: 'public-restored' })).toMatchObject({ status: 'DATA_REFUSED' });
 });
 
 describe('--keep', () => {

@@ -10,13 +10,15 @@ const APPS = '192.168.1.2';
 const STATE = '/home/fams/.fams-ops/fams/checkpoints/billing/starts';
 const NAMES = ['billing', 'mailer'];
 
+const program = (name: string) => ({ name, type: 'command' as const, file: `${name}.sh`, host: APPS });
+
 const options = ({ voter }: StreamingGeneration): ClusterOptions => ({
   hosts: 2,
   deploy: 'nothing',
   inventory: {
     hosts: hostsWith([], [[voter, 'kafka'], []]),
     topics: [{ name: 'orders', partitions: 1 }],
-    applications: NAMES.map((name) => ({ name, type: 'command' as const, file: `${name}.sh`, host: APPS })),
+    applications: NAMES.map(program),
   },
 });
 
@@ -62,6 +64,23 @@ describeGenerations('programs on a lost host', options, ({ bed, fams, kcat, faul
     expect(await faults.run(2, ['sh', '-c', scores])).toBe('1000\n1000\n');
   });
 
+  it('are held if their files are deleted while they are stopped', async () => {
+    await fams.succeed('stop', 'billing');
+    await faults.run(2, ['mv', STATE, '/home/fams/starts']);
+    expect((await fams.fail(1, 'NOT_READY', 'start', 'billing')).what).toContain('have no files any more');
+    await faults.run(2, ['mv', '/home/fams/starts', STATE]);
+    await fams.succeed('restart', 'billing');
+  });
+
+  it('are reported while they are suspended, or cut off from Kafka', async () => {
+    await faults.run(2, ['pkill', '-STOP', '-f', '^sleep 86400']);
+    await expect.poll(states, { timeout: 60_000 }).toEqual(['billing warn running', 'mailer warn running']);
+    await faults.run(2, ['pkill', '-CONT', '-f', '^sleep 86400']);
+    await bed.part(1, 2);
+    const { impact } = (await fams.exitWith(1, 'verify', '--fast').finally(() => bed.join(1, 2))).result;
+    expect(impact.headline).toMatch(/^applications billing and mailer (cannot reach|are down)/);
+  });
+
   it('are released by one reset', async () => {
     await replaceHost();
     await fams.succeed('applications', 'reset', ...NAMES, '--yes');
@@ -76,5 +95,14 @@ describeGenerations('programs on a lost host', options, ({ bed, fams, kcat, faul
     expect(await states()).toEqual(['billing warn absent', 'mailer warn absent']);
     await fams.succeed('launch', '--yes');
     await fams.succeed('verify', '--fast');
+  });
+
+  it('make a backup partial if they keep a database elsewhere, and need a confirmation for a new name', async () => {
+    writeBesideInventory(fams, 'billing.sh', '#!/bin/sh\nexec sleep 86400 3<>/home/fams/billing.db 4>>/home/fams/output\n');
+    await fams.succeed('launch', '--yes');
+    const { missing } = (await fams.exitWith(3, 'backup', join(bed.home, 'second'))).result;
+    expect(missing).toEqual([expect.stringContaining('are not saved: /home/fams/billing.db.')]);
+    await fams.writeInventory({ applications: [program('billing'), { ...program('mailer'), name: 'notify' }] });
+    expect(JSON.stringify(await fams.fail(2, 'QUESTION_UNANSWERED', 'launch'))).toContain('seems to be mailer under a new name');
   });
 });

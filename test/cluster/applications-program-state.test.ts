@@ -53,6 +53,7 @@ describeCluster('the files of a plain program', options, ({ bed }) => {
     applications: [{ ...counter, host: bed.address(3) }],
   });
   const backup = join(bed.home, 'backup');
+  const second = join(bed.home, 'second');
   let count = 0;
 
   /** Transaction markers take offsets that neither a restore nor the mirror keeps. */
@@ -98,13 +99,34 @@ describeCluster('the files of a plain program', options, ({ bed }) => {
     await expectExactTotal(east);
   });
 
+  it('come back at the same record in a copy of their input that has other offsets, as after a takeover', async () => {
+    const other = join(bed.home, 'earlier');
+    await east.fams.succeed('backup', other);
+    await expectExactTotal(east);
+    await east.fams.succeed('stop', 'counter');
+    const format = '{"time":%T,"key":"%k","value":"%s"}\\n';
+    const logs = await Promise.all(
+      ['0', '1'].map((partition) => east.kcat(['-C', '-t', 'orders', '-p', partition, '-e', '-q', '-f', format])),
+    );
+    await east.fams.succeed('topics', 'delete', 'orders', '--confirm', 'orders');
+    await east.fams.succeed('provision');
+    for (const [partition, records] of logs.entries()) {
+      writeBesideInventory(east.fams, 'orders.jsonl', `${records.join('\n')}\n`);
+      const file = join(dirname(east.fams.inventory), 'orders.jsonl');
+      await east.fams.succeed('topics', 'produce', 'orders', file, '--input', 'json', '--partition', String(partition));
+    }
+    await east.fams.succeed('restore', other, '--applications', 'counter', '--yes');
+    await launch(east);
+    await expectExactTotal(east);
+  });
+
   it('are rebuilt with the cluster', async () => {
     await east.fams.succeed('stop', 'counter');
     await send(east);
-    await east.fams.succeed('backup', backup);
+    await east.fams.succeed('backup', second);
     await east.fams.succeed('destroy', '--data', '--confirm', 'east');
     await east.fams.succeed('provision');
-    expect((await east.fams.succeed('restore', backup, '--yes')).result.applications).toMatchObject([{ checkpoint: 'restored' }]);
+    expect((await east.fams.succeed('restore', second, '--yes')).result.applications).toMatchObject([{ checkpoint: 'restored' }]);
     await east.issuePassword();
     await launch(east);
     await expectExactTotal(east);
@@ -116,7 +138,7 @@ describeCluster('the files of a plain program', options, ({ bed }) => {
     expect(JSON.stringify(await west.fams.fail(5, 'RISK_REFUSED', 'failover', '--plan'))).toContain('fams-ops stop counter -i');
     await east.fams.succeed('stop', 'counter');
     await send(east);
-    expect((await west.fams.succeed('failover', '--yes')).result.applications).toMatchObject([{ isCarried: true, warnings: [] }]);
+    expect((await west.fams.succeed('failover', '--yes')).result.applications).toMatchObject([{ isCarried: true }]);
     await launch(west);
     await expectExactTotal(west);
   });

@@ -128,7 +128,7 @@ describeCluster('the monitor of Kafka 0.8, with cron', { hosts: 3, deploy: 'noth
     const posts = monitor.take();
     expect(posts.map(({ title }) => title)).toEqual([
       '[fams-ops] CRITICAL fams: clients are not affected, but one more failure stops writes. 192.168.1.3 is down.',
-      expect.stringMatching(/^\[fams-ops\] RESOLVED fams: .* Was: 192\.168\.1\.3 \(host\.ssh\)$/),
+      expect.stringMatching(/^\[fams-ops\] RESOLVED fams: 192\.168\.1\.3 \(host\.ssh\)\. Now /),
     ]);
     expect(posts[0]?.text).toMatch(/^Cause: .*^Consequence: .*^Remedy: /ms);
   });

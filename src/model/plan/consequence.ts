@@ -8,9 +8,17 @@ import { summarizeSimilarNotes } from './similar-notes.js';
  * `opens-access`: clients need no credential.
  * `weakens-durability`: nothing is lost now, but records are less protected.
  * `reverts-application`: a stale checkout removes an application, or replaces its code or settings.
+ * `splits-keys`: a compacted topic gets more partitions.
  */
 export type ConsequenceKind =
-  'deletes-data' | 'restores-access' | 'removes-access' | 'opens-access' | 'affects-clients' | 'weakens-durability' | 'reverts-application';
+  | 'deletes-data'
+  | 'restores-access'
+  | 'removes-access'
+  | 'opens-access'
+  | 'affects-clients'
+  | 'weakens-durability'
+  | 'reverts-application'
+  | 'splits-keys';
 
 export interface Consequence {
   readonly kind: ConsequenceKind;

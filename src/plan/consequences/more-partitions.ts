@@ -3,7 +3,7 @@ import type { TopicAlteration } from '../../model/kafka-admin.js';
 import type { TopicState } from '../../model/observed.js';
 import type { Consequence } from '../../model/plan/consequence.js';
 import { partitionName } from '../../model/plan/replicas.js';
-import { indexByName } from '../../model/queries/topics.js';
+import { indexByName, isCompacted } from '../../model/queries/topics.js';
 import type { LogInspector } from './count-dropped.js';
 
 const EFFECT = 'most keys move to another partition, so their new records can be read before their old ones. This cannot be undone';
@@ -29,8 +29,10 @@ export async function morePartitionsWarnings(
   };
   return growing
     .filter(({ partitions }) => !partitions.map(partitionName).every(isEmpty))
-    .map(({ name, partitions, to }) => ({
-      kind: 'affects-clients',
-      text: `${name}: with ${partitions.length} -> ${to} partitions, ${EFFECT}`,
-    }));
+    .map(({ name, partitions, to }): Consequence => {
+      const text = `${name}: with ${partitions.length} -> ${to} partitions, ${EFFECT}`;
+      return isCompacted({ ...byName.get(name)?.inherited, ...byName.get(name)?.config })
+        ? { kind: 'splits-keys', text: `${text}. The topic is compacted, so no update or tombstone replaces the old values of those keys` }
+        : { kind: 'affects-clients', text };
+    });
 }

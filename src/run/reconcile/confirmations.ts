@@ -75,6 +75,7 @@ export const deletionRefusals = (plan: WarnedPlan): readonly AppError[] =>
 const QUESTIONS: Readonly<Partial<Record<PlanWarning['kind'], string>>> = {
   'deletes-data': 'deletes existing data',
   'restores-access': 'brings back retired access',
+  'splits-keys': 'leaves old values in a compacted topic for good',
   'removes-access': 'takes away access that another inventory has granted',
   'reverts-application': 'may undo a newer deployment of an application',
 };

@@ -13,6 +13,10 @@ export const hostDeployments = check({
   id: 'host.deployments',
   title: 'Everything that was launched is accounted for',
   needs: { facts },
+  impact: ({ status, target }) => {
+    if (!isApplication(target.split('/')[1] ?? '')) return status === 'crit' ? 'service-stopped' : null;
+    return status === 'crit' ? 'application-down' : 'application-unknown';
+  },
   explain:
     'The hosts record which applications and services of the streaming tier "fams-ops launch" has started, until a launch or a destroy ' +
     'removes them. Those that the inventory has are left to their own checks, even if their host has lost all its files. This check ' +

@@ -13,6 +13,7 @@ export const hostPeers = check({
   title: 'Hosts can reach each other',
   needs: { reachability: peerReachabilitySource, facts },
   disturbedBy: ['restart'],
+  impact: { crit: 'application-cut-off' },
   explain:
     'Each host connects to the ports that its services use on other hosts; SSH access from this machine does not prove that these ' +
     'connections work. If more than eight other hosts have a role, each host tests four of them, and together they cover all. A ' +

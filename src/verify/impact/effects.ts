@@ -59,7 +59,7 @@ export function situationOf(reports: readonly CheckReport[], observation: Observ
   const problems = judged.filter(({ report: { status } }) => status !== 'ok' && status !== 'skip');
   const reach = evidence.hosts(sshLoginTimeSource);
   const unreachable = resolved.cluster.hosts.map(({ name }) => name).filter((name) => reach.get(name)?.ok === false);
-  const declared = judged.flatMap((one) => declaredEffectsOf(one, judged, unreachable));
+  const declared = judged.flatMap((one) => declaredEffectsOf(one, judged, unreachable)).flatMap((one) => byApplication(one, resolved));
   const has = (kind: ImpactKind): boolean => declared.some((effect) => effect.kind === kind);
   const areTestWritesPassing =
     !has('test-writes-fail') &&
@@ -101,13 +101,21 @@ function declaredEffectsOf({ check, report }: Judged, all: readonly Judged[], un
   if (status === 'skip')
     return impactOfFinding(check, { ...report, status: 'unknown' }) === 'clients-unknown' ? [{ kind: 'clients-unchecked', target }] : [];
   const kind = impactOfFinding(check, report);
-  // The lag of a group only repeats that its application or a partition is down.
-  if (kind === null || (kind === 'group-behind' && report.causedBy !== undefined)) return [];
+  // The lag of a group, or a port that cannot be reached, only repeats that something is down.
+  if (kind === null || (['group-behind', 'application-cut-off'].includes(kind) && report.causedBy !== undefined)) return [];
   if (status !== 'unknown' || !unreachable.includes(hostOf(target))) return [{ kind, target }];
   // The other hosts answer for the cluster. The applications of a lost host are judged by what has become of that host.
   const isAnswered = all.some((other) => other.check === check && other.report.status !== 'unknown');
   return isAnswered || kind === 'application-unknown' ? [] : [{ kind, target }];
 }
+
+/** A host that is cut off affects each of its applications. */
+const byApplication = ({ kind, target }: Effect, { placed }: ResolvedCluster): readonly Effect[] =>
+  kind !== 'application-cut-off'
+    ? [{ kind, target }]
+    : placed
+        .filter(({ instance }) => instance.host.name === hostOf(target) && isApplication(instance.component))
+        .map(({ instance }) => ({ kind, target: `${instance.host.name}/${instance.component}` }));
 
 function lossOf(host: HostName, isFrozen: boolean, { evidence, resolved }: Observation): HostLoss {
   const login = evidence.hosts(sshLoginTimeSource).get(host);

@@ -78,6 +78,9 @@ export const CLIENT_WORDINGS: Readonly<Record<ClientImpactKind, Wording>> = {
 export const WORKLOAD_WORDINGS: Readonly<Record<WorkloadImpactKind, Wording>> = {
   'application-down': urgent(applications('is down', 'are down')),
   'application-probably-down': urgent(applications('is probably down', 'are probably down')),
+  'application-cut-off': urgent(
+    applications('cannot reach all that it needs on other hosts', 'cannot reach all that they need on other hosts'),
+  ),
   'application-stalled': urgent(applications('is stalled', 'are stalled')),
   'application-run-failed': urgent(applications('has failed in its last run', 'have failed in their last runs')),
   'application-denied': urgent(applications('is refused by Kafka', 'are refused by Kafka')),

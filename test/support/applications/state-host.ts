@@ -91,6 +91,7 @@ export class StateHost {
       topicIds: IDS.topics,
       logOf: () => Promise.resolve(null),
       logStartsOf: (partitions) => Promise.resolve(partitions.map(() => 0)),
+      offsetInCopyOf: () => Promise.resolve(null),
       readIds: () => Promise.resolve(IDS),
       readGroups: () => Promise.resolve(new Map([['totals', groupOf('totals', this.offset)]])),
       commit: (_group, offsets) => {

@@ -63,9 +63,12 @@ function withWrittenFiles(
     const { state, work } = applicationPathsOf(application, cluster, host);
     const written = writtenBesidesCheckpoints(parseApplicationState(textOnHost(facts.get(host.name), state) ?? ''), work);
     if (program !== null)
-      return written?.code === undefined
-        ? []
-        : `The files that application ${application} has written beside its code on ${host.name} are not saved: ${written.code}. Have it write them to FAMS_OPS_CHECKPOINT, or set "state: cache".`;
+      return Object.entries({ 'beside its code': written?.code, 'outside its directories': written?.elsewhere }).flatMap(
+        ([where, names]) =>
+          names === undefined
+            ? []
+            : `The files that application ${application} has written ${where} on ${host.name} are not saved: ${names}. Have it write them to FAMS_OPS_CHECKPOINT, or set "state: cache".`,
+      );
     const names = [written?.work, written?.code].flatMap((one) => one ?? []).join(', ');
     return names === ''
       ? []

@@ -50,6 +50,8 @@ export interface ProgramSite {
 export interface PlainProgram {
   /** As far as the launcher has reported. */
   readonly hasWritten: boolean;
+  /** Names of files that it has written where they are not copied. */
+  readonly uncopied?: string | undefined;
   readonly access: GroupAccess;
   /** On the hosts of the checkpoint's sites. */
   readonly current: ProgramSite;

@@ -53,8 +53,10 @@ const stateSchema = z.object({
   unusedCheckpoint: z.string().exactOptional(),
   /** An installed file that the program has changed. */
   changedFile: z.string().exactOptional(),
-  /** The names of some files that the program has created in its working directory, and beside its code. */
-  written: z.object({ work: z.string().exactOptional(), code: z.string().exactOptional() }).exactOptional(),
+  /** The names of some files that the program has created in its working directory and beside its code, and the path of one elsewhere. */
+  written: z
+    .object({ work: z.string().exactOptional(), code: z.string().exactOptional(), elsewhere: z.string().exactOptional() })
+    .exactOptional(),
   schedule: scheduleSchema.exactOptional(),
   queries: z.array(querySchema).default([]),
 });

@@ -5,6 +5,8 @@ import type { FactsByHost } from '../../../model/facts.js';
 import { actionHead, type Action } from '../../../model/plan/action.js';
 import { isServiceActive } from '../../../service-files/actions.js';
 import { baseDirOf } from '../../../service-files/paths.js';
+import { readProperties } from '../../../service-files/formats/properties-parser.js';
+import { mainFileNameOf } from '../model/bundles.js';
 import { applicationPathsOf } from '../model/paths.js';
 import { resetCommandOf } from '../model/remedies.js';
 import { parseApplicationState, textOnHost, writtenBesidesCheckpoints } from '../model/state.js';
@@ -72,7 +74,7 @@ export function planCheckpointMove(
     const previous = cluster.hosts.filter((host) => assigned.reachable.includes(host.name));
     const textOn = (host: Host, file: 'state' | 'lastRunVersion'): string | null =>
       textOnHost(facts.get(host.name), applicationPathsOf(name, cluster, host)[file]);
-    if (previous.some((host) => host.name !== instance.host.name && parseApplicationState(textOn(host, 'state') ?? '')?.written?.work))
+    if (previous.some((host) => host.name !== instance.host.name && hasLeftFiles(textOn(host, 'state'))))
       return stampWith(formatFreshStamp(checkpoint), `record that ${name} may start without the files on its previous host`);
     // The launcher of an earlier release has not told the cluster whether there was state on a host that is now empty.
     const isAdopted = deploymentRecord.deployments.some((one) => one.component === instance.component && one.isAdopted);
@@ -90,6 +92,11 @@ export function planCheckpointMove(
   if (own?.location === checkpoint && (start === undefined || (start === own.start && own.isMoved === true)))
     return { actions: [], refusals: [] };
   return stampWith(formatStamp(checkpoint, start), needsCheckpoint);
+}
+
+function hasLeftFiles(stateText: string | null): boolean {
+  const written = parseApplicationState(stateText ?? '')?.written;
+  return (written?.work ?? written?.elsewhere) !== undefined;
 }
 
 /**
@@ -128,11 +135,32 @@ export function renameWarnings(deployed: readonly DeployedApplication[], cluster
       .flatMap((component) => stampsOf(applicationNameOf(component), [host])),
   );
   const added = deployed.filter(({ application, service }) => service?.state === 'absent' && stampsOf(application.name).length === 0);
-  if (left.length === 0) return [];
+  if (left.length === 0) return added.flatMap((one) => renamedConsumerWarnings(one, cluster, facts));
   return added.map(
     ({ application: { name }, checkpoint, placed }) =>
       `application ${name} is new, and does not get the checkpoint of a removed one (${formatList(left.map((one) => placeOf(one, cluster)))}). ` +
       `If it was renamed, stop it under its old name, and copy that directory to ${placeOf({ host: placed.instance.host, location: checkpoint }, cluster)} first`,
+  );
+}
+
+/** Without a checkpoint, only the same main file shows a rename. */
+function renamedConsumerWarnings(
+  { application: { name, program } }: DeployedApplication,
+  cluster: Cluster,
+  facts: FactsByHost,
+): readonly string[] {
+  const removed = cluster.hosts.flatMap((host) =>
+    (facts.get(host.name)?.applications ?? [])
+      .filter((component) => findApplication(cluster, component) === undefined)
+      .map(applicationNameOf)
+      .filter((old) => {
+        const version = textOnHost(facts.get(host.name), applicationPathsOf(old, cluster, host).version) ?? '';
+        return readProperties(version).get('main') === mainFileNameOf(program);
+      }),
+  );
+  return [...new Set(removed)].map(
+    (old) =>
+      `application ${name} seems to be ${old} under a new name. If its consumer group is named after it, it loses its offsets, and skips or repeats records. To keep them, give it the group.id ${old}, and add that to the groups of its user`,
   );
 }
 
@@ -160,6 +188,7 @@ function leftFileWarnings(name: string, host: Host, target: DeployedApplication,
       : `If it was renamed to ${newName} and needs them, first stop it with the previous inventory`;
   return [
     { names: written?.work, from: paths.work, to: target.paths.work },
+    { names: host.name === newHost ? undefined : written?.elsewhere, from: 'there', to: 'the same path' },
     { names: written?.code, from: `${paths.run}.current/code`, to: `${target.paths.run}.kept/current/code` },
   ].flatMap(({ names, from, to }) =>
     names === undefined

@@ -140,6 +140,8 @@ export interface CheckpointRestoreContext extends Pick<RestoreScope, 'until'> {
   readonly logOf: (topic: string) => Promise<RestoredLog | null>;
   /** In the same order; null for one that cannot be read. */
   readonly logStartsOf: (partitions: readonly PartitionId[]) => Promise<readonly (number | null)[]>;
+  /** For an offset of a topic of which the cluster has a mirrored copy; null if it cannot be found. */
+  readonly offsetInCopyOf: (saved: SavedOffset) => Promise<number | null>;
   readonly readIds: () => Promise<ClusterIds>;
   readonly readGroups: () => Promise<ReadonlyMap<string, GroupWithOffsets>>;
   /** @throws AppError if the group has members */
@@ -164,3 +166,5 @@ export interface ApplicationRestore extends RestoredApplication {
 
 /** Leaves out the applications that the restore does not affect. */
 export type CheckpointRestorer = (context: CheckpointRestoreContext) => Promise<readonly ApplicationRestore[]>;
+
+export type SavedOffset = PartitionId & { readonly topicId: string; readonly offset: number };

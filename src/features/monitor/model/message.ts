@@ -56,8 +56,9 @@ export function titleOf({ cluster, headlines, notices: [first] }: Pick<Message, 
   const [problem] = first?.problems ?? [];
   if (first === undefined || problem === undefined) return `[fams-ops] TEST ${cluster}`;
   const headline = oneLine(headlines[problem.cluster] ?? 'whether clients are affected is unknown.', MAX_HEADLINE_CHARS);
-  const start = `[fams-ops] ${labelOf(first)} ${problem.cluster}: ${headline}`;
-  if (first.event === 'resolved') return `${start} Was: ${nameOf(problem)}`;
+  const label = `[fams-ops] ${labelOf(first)} ${problem.cluster}:`;
+  if (first.event === 'resolved') return `${label} ${nameOf(problem)}. Now ${headline}`;
+  const start = `${label} ${headline}`;
   return problem.isInHeadline && problem.cluster in headlines ? start : `${start} Cause: ${nameOf(problem)}`;
 }
 

@@ -182,8 +182,8 @@ function withCrashLoop(report: CheckReport, facts: readonly HostFacts[]): CheckR
 function excuseOf(cause: Judged, severity: Problem['severity'], command: string | null, hostsDown: number): number {
   if (command === null) return 0;
   if (severity === 'warning') return isDisturbedBy(cause, 'reassignment') ? EXCUSED_MS.reassignment : EXCUSED_MS.warning;
-  // No restart makes an application critical, except as a consequence.
-  if (isOfApplication(cause)) return 0;
+  // No restart makes an application critical, except as a consequence. A launch records one before it installs and starts it.
+  if (isOfApplication(cause) && !(command === 'launch' && (cause.value === 'absent' || cause.value === 'stopped'))) return 0;
   const isExplained =
     (ROLLING_COMMANDS.includes(command) && hostsDown <= 1 && (isDisturbedBy(cause, 'restart') || cause.tier === 'streaming')) ||
     (command === 'launch' && cause.tier === 'streaming') ||

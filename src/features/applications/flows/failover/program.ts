@@ -104,11 +104,17 @@ export class ProgramCarrier implements Carrier {
     }
     const { files, start } = own;
     if (files.links.length > 0) return { kind: 'stay', reason: `${source.current.location}/${files.links[0] ?? ''} links to other files` };
+    const { uncopied } = source.program;
+    if (uncopied !== undefined)
+      return { kind: 'stay', reason: `it has written ${uncopied}, outside FAMS_OPS_CHECKPOINT and its working directory` };
     if (!files.hasState) return { kind: files.caches.length > 0 ? 'clear' : 'none' };
     if (!target?.program) return { kind: 'stay', reason: `${handover.standby.member.cluster.file} does not declare the program` };
     if (source.isWorking) return { kind: 'stay', reason: 'its files follow only if it is stopped' };
     // The plan must tell of a host that cannot be reached.
     await target.next.read();
+    this.warnings = [
+      'The offsets of its consumer groups are translated. If it keeps offsets in its files, correct those before you launch it.',
+    ];
     return { kind: 'copy', program: source.program, files, start };
   }
 

@@ -58,6 +58,8 @@ async function place(
     return { offsets: saved.flatMap((one) => [after[one.partition] ?? []].flat().map((offset) => ({ ...one, offset }))), translation };
   }
   if (!isSameTopic) {
+    const found = log === null ? await Promise.all(saved.map(context.offsetInCopyOf)) : [null];
+    if (!found.includes(null)) return { offsets: saved.map((one, i) => ({ ...one, offset: found[i] ?? 0 })), translation: {} };
     const warning = `Its saved offsets in ${topic} are those of another topic of that name than the cluster will have, so its state may lack records or count them twice.`;
     return { offsets: [], translation: { unplaced: [topic], warnings: [warning] } };
   }

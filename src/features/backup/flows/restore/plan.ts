@@ -22,6 +22,8 @@ import { producibleBatches } from '../../live/rebatch.js';
 import { BatchRejectedError } from '../../../../model/record-log.js';
 import { decodeContent } from '../../../../wire/kafka-4/raw-batch.js';
 import { applicationComponentOf } from '../../../../model/queries/applications.js';
+import { matchesAnyPattern } from '../../../../model/queries/topic-patterns.js';
+import { formatList } from '../../../../util/text.js';
 import { maxBatchBytesOf } from './final-config.js';
 import { writeError } from './write-partition.js';
 import { checkpointRestoreContextOf } from './restored-logs.js';
@@ -50,8 +52,7 @@ export async function planRestore(backup: CombinedBackup, request: RestoreReques
   const notes = [...selected.notes, ...backup.notesOn(names)];
   const topics: RestorePlan['topics'][number][] = [];
   for (const copies of selected.topics) {
-    requireOrdinaryTopic(request.as ?? copies[0].topic, target);
-    requireDistinctName(request.as ?? copies[0].topic, topics, target);
+    requireFittingName(request.as ?? copies[0].topic, copies[0].topic, topics, target);
     const source = backup.backupOf(copies[0].topic);
     const { copy, other } = await chooseCopy(source, copies, request);
     const topic = await planTopicRestore(copies, copy, { backup: source, request, target });
@@ -103,6 +104,21 @@ function requireOrdinaryTopic(name: string, { resolved }: RestoreTarget): void {
     throw new AppError('DATA_REFUSED', `Cannot restore into ${name}, which the cluster uses itself.`, {
       todo: ['Leave it out with --exclude, or choose another name with --as.'],
     });
+}
+
+function requireFittingName(name: string, original: string, planned: readonly TopicRestore[], target: RestoreTarget): void {
+  requireOrdinaryTopic(name, target);
+  requireDistinctName(name, planned, target);
+  const gaining = target.resolved.cluster.users.filter(({ read, manage = [] }) => {
+    const readable = [...read, ...manage];
+    return matchesAnyPattern(name, readable) && !readable.includes(name) && !matchesAnyPattern(original, readable);
+  });
+  if (gaining.length > 0)
+    throw new AppError(
+      'DATA_REFUSED',
+      `Cannot restore ${original} as ${name}: through a wildcard, ${formatList(gaining.map((user) => user.name))} could read it, but not ${original}.`,
+      { todo: [`Choose another name. If that access is meant, add ${name} itself to "read".`] },
+    );
 }
 
 /** @param planned the other topics of this restore */

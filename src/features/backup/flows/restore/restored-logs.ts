@@ -7,6 +7,7 @@ import { openForRestore } from '../../live/restored-partition.js';
 import { partitionDirOf } from '../../live/segments.js';
 import { isVerified } from '../../model/restore-record.js';
 import type { CheckpointRestoreContext, RestoredLog } from '../participants.js';
+import { offsetInCopyOf } from './copied-offsets.js';
 import { commitGroup, readTargetGroups } from './groups.js';
 import type { CombinedBackup } from './pair.js';
 import type { RestoreRequest, TopicRestore } from './plan-topic.js';
@@ -33,6 +34,10 @@ export function checkpointRestoreContextOf(
       const starts = await target.admin.listOffsets(distinct, 'first');
       return partitions.map((one) => starts.get(partitionName(one))).map((start) => (start?.ok === true ? start.value : null));
     },
+    offsetInCopyOf: async (saved) =>
+      target.hasHeadersAndTimes && target.ids.topics.has(saved.topic)
+        ? offsetInCopyOf(saved, backup.all, target).catch(orIfDamaged(null))
+        : null,
     readIds: () => target.retrier.run(() => target.admin.log.ids()),
     readGroups: () => readTargetGroups(target),
     commit: (group, offsets) => commitGroup(group, offsets, target),

@@ -5,6 +5,7 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -28,6 +29,7 @@ final class Checkpoint {
   /** See {@link Variables#keepLiteralCheckpoint}. */
   static final String LITERAL = "hasLiteralPath";
   static final String FAILOVERS = "failovers";
+  private static final String FILES = "programFiles";
   private final Storage storage;
   private final String location;
   private final String host;
@@ -119,6 +121,19 @@ final class Checkpoint {
       write(new Properties());
       Files.delete(stamp);
     }
+  }
+
+  /** Notes whether a plain program has files now. One that has been without them again deletes its own, so none are ever missed. */
+  void noteFiles(boolean hasFiles) throws Hold, IOException {
+    String noted = section(FILES).get("");
+    if (hasFiles ? noted == null : "kept".equals(noted)) replaceSection(FILES, Collections.singletonMap("", hasFiles ? "kept" : "transient"));
+  }
+
+  /** Call it only while the program is not running. */
+  void requireFiles(boolean hasFiles) throws Hold, IOException {
+    Properties found = read();
+    if (!hasFiles && found != null && "kept".equals(found.getProperty(FILES)))
+      throw problem(Hold.Problem.MISSING, "and the working directory have no files any more");
   }
 
   boolean hasContent() {

@@ -1,5 +1,6 @@
 package fams.application;
 
+import fams.streaming.Json;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +20,8 @@ final class ChildProgram implements Workload {
   private static final int STOP_SECONDS = 30;
   private static final long READY_TO_PROVEN_MS = 48_000;
   private static final long OUTPUT_MS = 2000;
+  /** A backup suspends the program while it copies its files. */
+  private static final long SUSPENDED_MS = 20_000;
 
   final OutputTail tail = new OutputTail();
   private final LaunchSettings settings;
@@ -31,6 +34,7 @@ final class ChildProgram implements Workload {
   private boolean isStopped;
   private final StartUp startUp = new StartUp();
   private long readyMs;
+  private volatile long awakeMs;
   /** Null with `every`, and for a version that was proven before this start. */
   private volatile FirstRecord firstRecord;
 
@@ -132,6 +136,18 @@ final class ChildProgram implements Workload {
     if (readyMs == 0) return Phase.STARTING;
     if (firstRecord != null && firstRecord.isAwaited()) return Phase.READY;
     return ms - readyMs >= READY_TO_PROVEN_MS && settings.everyMs() == 0 ? Phase.PROVEN : Phase.READY;
+  }
+
+  @Override
+  public void describe(Json state) {
+    try {
+      String pid = LocalFiles.read(pidFile());
+      String stat = pid == null ? null : LocalFiles.read(Paths.get("/proc", pid.trim(), "stat"));
+      if (stat == null || Character.toUpperCase(stat.charAt(stat.lastIndexOf(')') + 2)) != 'T') awakeMs = Launcher.workingMs();
+      else if (Launcher.workingMs() - awakeMs > SUSPENDED_MS) state.put("reason", "its process " + pid.trim() + " is suspended by a signal");
+    } catch (IOException e) {
+      // The process has just ended.
+    }
   }
 
   @Override

@@ -40,6 +40,7 @@ final class Clearance {
     for (;;) {
       try {
         Assignment assignment = generation.assignment();
+        requirePrimary();
         assignment.require();
         String root = settings.get("sharedDirectory");
         if (!root.isEmpty() && !Files.isDirectory(Paths.get(root))) throw new IOException(root + " does not exist: is it mounted?");
@@ -48,6 +49,7 @@ final class Clearance {
         workload.prepare();
         StateMarker marker = assignment.stateMarker();
         checkpoint.requireNoLostState(isCache() ? StateMarker.STATELESS : marker, !settings.usesSpark() && hasState());
+        if (guardsFiles()) checkpoint.requireFiles(hasFiles());
         boolean hadOtherHost = checkpoint.open(assignment.clusterId(), settings.usesSpark() && assignment.hasCommittedOffsets());
         String lostState = variables.keepLiteralCheckpoint(checkpoint, generation::storageAt);
         boolean hasState = hasState();
@@ -69,6 +71,13 @@ final class Clearance {
     }
   }
 
+  /** An old primary that returns after a takeover still has the application's ACLs. During a planned failover, which may be aborted, `phase` is set. */
+  private void requirePrimary() throws Hold, IOException {
+    String record = LocalFiles.read(Paths.get(settings.get("run")).getParent().resolveSibling("conf/mirror.json"));
+    if (record != null && record.contains("\"role\":\"standby\"") && record.contains("\"phase\":null"))
+      throw new Hold(Hold.Cause.UNASSIGNED, "the cluster is a standby");
+  }
+
   private boolean isCache() {
     return settings.get("state").equals("cache");
   }
@@ -76,14 +85,40 @@ final class Clearance {
   private boolean hasState() throws IOException {
     if (isCache()) return false;
     if (settings.usesSpark()) return checkpoint.hasContent();
+    return launcher.fileElsewhere != null || hasFiles();
+  }
+
+  private boolean guardsFiles() {
+    return !settings.usesSpark() && !isCache();
+  }
+
+  private boolean hasFiles() throws IOException {
     return StateMarker.hasStateIn(Paths.get(checkpoint.location()), true) || StateMarker.hasStateIn(Paths.get(settings.get("workingDirectory")), false);
+  }
+
+  /** The local part of {@link #markState}, which a stop must not skip: a program may delete its last file as it ends. */
+  void noteFiles() throws Hold, IOException {
+    if (guardsFiles()) checkpoint.noteFiles(hasFiles());
   }
 
   /** Tells the cluster of the application's first state. */
   void markState() throws Hold, IOException {
+    noteFiles();
     if (isMarked || !hasState()) return;
     generation.assignment().setStateMarker(true);
     isMarked = true;
+  }
+
+  /** Holds a scheduled application that loses its checkpoint between two runs. */
+  void checkWhileWaiting() throws InterruptedException {
+    try {
+      checkpoint.requireOwnership();
+      if (guardsFiles()) checkpoint.requireFiles(hasFiles());
+    } catch (Hold reason) {
+      await();
+    } catch (IOException | RuntimeException e) {
+      // The next run checks the storage anyway.
+    }
   }
 
   /** Call it after {@link #await}. It goes on between the runs of a scheduled application. */
@@ -117,6 +152,7 @@ final class Clearance {
       Hold problem = null;
       // Each check also runs if the other gets no answer: a host may be cut off from Kafka alone, or from the storage alone.
       if (Launcher.workingMs() - confirmedMs >= POLL_MS) {
+        attempt(this::requirePrimary);
         problem = attempt(assignment::require);
         if (problem == null) confirmedMs = Launcher.workingMs();
         else if (Launcher.workingMs() - confirmedMs > assignment.leaseMs()) launcher.abandon(problem.getMessage());

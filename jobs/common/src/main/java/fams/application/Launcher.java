@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +55,7 @@ public final class Launcher {
   private volatile boolean isWaiting;
   private volatile String changedFile;
   private volatile String writtenFiles;
+  volatile String fileElsewhere;
 
   private Launcher(LaunchSettings settings) throws Exception {
     this.settings = settings;
@@ -134,7 +136,10 @@ public final class Launcher {
     if (!schedule.isDue(System.currentTimeMillis())) {
       isWaiting = true;
       writeState();
-      while (!schedule.isDue(System.currentTimeMillis())) Thread.sleep(STARTING_REPORT_MS);
+      for (long waitedMs = 0; !schedule.isDue(System.currentTimeMillis()); waitedMs += STARTING_REPORT_MS) {
+        Thread.sleep(STARTING_REPORT_MS);
+        if (waitedMs % FILES_MS == 0) clearance.checkWhileWaiting();
+      }
       clearance.await();
     }
     schedule.beginRun(versions.current(), System.currentTimeMillis());
@@ -156,6 +161,8 @@ public final class Launcher {
     for (;;) {
       Workload.Phase phase = startedNs == 0 ? Workload.Phase.STARTING : workload.phase();
       if (phase != Workload.Phase.STARTING && !isStopping) quietly(phase == Workload.Phase.PROVEN ? versions::markProven : versions::markReady);
+      // `launch` returns once this is reported, and a backup may follow at once.
+      if (!isReady && phase != Workload.Phase.STARTING) findChangedFile();
       isReady |= phase != Workload.Phase.STARTING;
       writeState();
       // Child processes and native code write past System.out.
@@ -166,7 +173,14 @@ public final class Launcher {
 
   private void findChangedFile() {
     quietly(() -> changedFile = InstalledFiles.findChanged(settings.version().resolve("shipped/code"), settings.code()));
-    quietly(() -> writtenFiles = WrittenFiles.describe(settings.version()));
+    if (!settings.usesSpark() && fileElsewhere == null) quietly(this::findFileElsewhere);
+    quietly(() -> writtenFiles = WrittenFiles.describe(settings.version(), fileElsewhere));
+  }
+
+  /** The parent of the run directory is the cluster's, with the code, the logs and the working directory. */
+  private void findFileElsewhere() throws IOException {
+    Path base = Paths.get(settings.get("run")).getParent().getParent();
+    fileElsewhere = OpenFiles.findOutside(Arrays.asList(base, Paths.get(checkpoint.location()), Paths.get(settings.get("workingDirectory"))));
   }
 
   private void writeState() {
@@ -188,6 +202,7 @@ public final class Launcher {
     } catch (InterruptedException e) {
       // This thread is never interrupted.
     }
+    if (startedNs != 0) quietly(clearance::noteFiles);
     System.exit(EXIT_TERMINATED);
   }
 
@@ -213,7 +228,7 @@ public final class Launcher {
     if (startedNs == 0) return;
     quietly(workload::synchronize);
     quietly(checkpoint::requireOwnership);
-    if (clearance.hold == null) quietly(clearance::markState);
+    quietly(clearance.hold == null ? clearance::markState : clearance::noteFiles);
     findChangedFile();
     writeState();
     // A failure during an outage of Kafka or the storage says nothing about a new version.

@@ -17,12 +17,12 @@ final class WrittenFiles {
 
   private WrittenFiles() {}
 
-  static String describe(Path version) throws IOException {
-    return describe(Paths.get("").toAbsolutePath(), version);
+  /** @param elsewhere see {@link OpenFiles}; may be null */
+  static String describe(Path version, String elsewhere) throws IOException {
+    return find(Paths.get("").toAbsolutePath(), version).put("elsewhere", elsewhere).toString();
   }
 
-  /** @return a JSON object */
-  static String describe(Path work, Path version) throws IOException {
+  static Json find(Path work, Path version) throws IOException {
     List<String> inWork = new ArrayList<>();
     for (Path entry : LocalFiles.list(work)) {
       if (inWork.size() <= MAX_NAMES && hasFile(entry)) inWork.add(entry.getFileName().toString());
@@ -31,7 +31,7 @@ final class WrittenFiles {
     // The versions of fams-ops 0.9.0 lack the directory.
     Path shipped = version.resolve("shipped/code");
     if (Files.exists(shipped)) collect(version.resolve("code"), shipped, "", inCode);
-    return new Json().put("work", summary(inWork)).put("code", summary(inCode)).toString();
+    return new Json().put("work", summary(inWork)).put("code", summary(inCode));
   }
 
   private static void collect(Path code, Path shipped, String prefix, List<String> found) throws IOException {

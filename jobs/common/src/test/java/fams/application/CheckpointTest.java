@@ -86,6 +86,20 @@ public class CheckpointTest {
   }
 
   @Test
+  public void missesTheFilesOfAProgramUnlessItDeletesItsOwn() throws Exception {
+    Path dir = folder.newFolder().toPath();
+    Checkpoint checkpoint = new Checkpoint(new DirectoryStorage(dir), dir.toString(), "a", folder.newFolder().toPath().resolve("stamp"));
+    checkpoint.open("c", false);
+    checkpoint.requireFiles(false);
+    checkpoint.noteFiles(true);
+    checkpoint.requireFiles(true);
+    assertEquals(Hold.Problem.MISSING, assertThrows(Hold.class, () -> checkpoint.requireFiles(false)).problem);
+    checkpoint.noteFiles(false);
+    checkpoint.noteFiles(true);
+    checkpoint.requireFiles(false);
+  }
+
+  @Test
   public void countsNeitherItsOwnRecordNorACacheAsState() throws Exception {
     Path dir = folder.newFolder().toPath();
     Files.createFile(dir.resolve(Checkpoint.RECORD));
