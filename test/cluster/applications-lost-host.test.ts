@@ -30,6 +30,9 @@ describeGenerations('programs on a lost host', options, ({ bed, fams, kcat, faul
       .map(({ target, status, value }) => `${target.replace(/.*app-/, '')} ${status} ${String(value)}`)
       .toSorted();
 
+  const forEachProgram = (command: string): Promise<string> =>
+    faults.run(2, ['sh', '-c', `for p in /proc/[0-9]*; do if grep -qsa '^sleep.86400' $p/cmdline; then ${command}; fi; done`]);
+
   async function replaceHost(): Promise<void> {
     await bed.kill(2);
     await bed.wipe(2);
@@ -60,8 +63,7 @@ describeGenerations('programs on a lost host', options, ({ bed, fams, kcat, faul
   });
 
   it('are the first that Linux kills for memory', async () => {
-    const scores = 'for pid in $(pgrep -x sleep); do grep -qa 86400 /proc/$pid/cmdline && cat /proc/$pid/oom_score_adj; done; true';
-    expect(await faults.run(2, ['sh', '-c', scores])).toBe('1000\n1000\n');
+    expect(await forEachProgram('cat $p/oom_score_adj')).toBe('1000\n1000\n');
   });
 
   it('are held if their files are deleted while they are stopped', async () => {
@@ -73,9 +75,9 @@ describeGenerations('programs on a lost host', options, ({ bed, fams, kcat, faul
   });
 
   it('are reported while they are suspended, or cut off from Kafka', async () => {
-    await faults.run(2, ['pkill', '-STOP', '-f', '^sleep 86400']);
+    await forEachProgram('kill -STOP ${p#/proc/}');
     await expect.poll(states, { timeout: 60_000 }).toEqual(['billing warn running', 'mailer warn running']);
-    await faults.run(2, ['pkill', '-CONT', '-f', '^sleep 86400']);
+    await forEachProgram('kill -CONT ${p#/proc/}');
     await bed.part(1, 2);
     const { impact } = (await fams.exitWith(1, 'verify', '--fast').finally(() => bed.join(1, 2))).result;
     expect(impact.headline).toMatch(/^applications billing and mailer (cannot reach|are down)/);
