@@ -1,5 +1,5 @@
 // Has `launch` ask before a stale checkout undoes a deployment, and record where the code that it installs comes from.
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import type { Cluster } from '../../../model/cluster.js';
 import type { SoftwareInstallPaths } from '../../../model/component.js';
 import type { ObservedCluster } from '../../../model/resolved.js';
@@ -11,7 +11,14 @@ import { sha256 } from '../../../util/sha256.js';
 import { lockFileOf } from '../live/software/lock-files.js';
 import { codeRecordPath, deployedCodeOf, formatCodeRecord, type CodeOrigin, type DeployedCode } from '../model/code-record.js';
 import { deployedApplicationsOf, type DeployedApplication } from '../plan/deployed.js';
-import { changesVersion, codeStandingOf, revertedByInventory, reverting, type CodeStanding } from '../plan/stale-checkout.js';
+import {
+  changesVersion,
+  codeStandingOf,
+  removedFromOtherInventory,
+  revertedByInventory,
+  reverting,
+  type CodeStanding,
+} from '../plan/stale-checkout.js';
 
 interface Operator extends Pick<Run, 'only'> {
   readonly options: Pick<Run['options'], 'env' | 'limit'>;
@@ -58,7 +65,7 @@ export async function guardAgainstStaleCheckout(
   const origins = updates.map(({ origin }) => origin);
   return {
     ...decision,
-    consequences: [...(decision.consequences ?? []), ...older],
+    consequences: [...(decision.consequences ?? []), ...older, ...removedFromOtherInventory(actions, cluster, recorded)],
     consequencesIfStale: [...(decision.consequencesIfStale ?? []), ...revertedByInventory(actions, { resolved, facts }, recorded)],
     warnings: [...(decision.warnings ?? []), ...unchecked],
     originRecord: { pathOf: codeRecordPath, text: formatCodeRecord(recorded, origins) },
@@ -81,6 +88,7 @@ async function judgeCode(
     name,
     digest: digestOf(deployed),
     by: `${user}@${machine}`,
+    inventory: basename(cluster.file),
     checkout: hashOf(await checkoutIdOf(cluster.file), git?.top ?? ''),
     git: git && { commit: git.commit, branch: chosenBranch(git.branch, options.env), hasEdits: git.hasEdits },
   };

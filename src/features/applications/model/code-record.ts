@@ -22,6 +22,8 @@ const entrySchema = z.object({
   by: z.string(),
   /** A hash of the machine, the user, and the paths of the inventory and the code's repository. */
   checkout: z.string(),
+  /** The inventory's file name. Releases before 0.11.0 record none. */
+  inventory: z.string().optional(),
   /** See `CodeCheckout`. The commit becomes an argument of git. */
   git: z.object({ commit: z.string().regex(/^[\da-f]{40,64}$/), branch: z.string().nullable(), hasEdits: z.boolean() }).nullable(),
 });

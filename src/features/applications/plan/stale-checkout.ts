@@ -1,4 +1,6 @@
 // What a stale checkout would undo: with its inventory, and with its code.
+import { basename } from 'node:path';
+import type { Cluster } from '../../../model/cluster.js';
 import type { CodeCheckout } from '../../../model/code-checkout.js';
 import type { Action } from '../../../model/plan/action.js';
 import type { Consequence } from '../../../model/plan/consequence.js';
@@ -28,9 +30,9 @@ export function revertedByInventory(
   recorded: ReadonlyMap<string, DeployedCode>,
 ): readonly Consequence[] {
   const { cluster } = resolved;
-  const removed = [...new Set(actions.map(({ component }) => component))]
-    .filter((component) => isApplication(component) && findApplication(cluster, component) === undefined)
-    .map((component) => reverting(applicationNameOf(component), 'is stopped and uninstalled, because this old inventory lacks it'));
+  const removed = removedBy(actions, cluster).map((name) =>
+    reverting(name, 'is stopped and uninstalled, because this old inventory lacks it'),
+  );
   const changed = deployedApplicationsOf(resolved, facts)
     .filter((one) => changesVersion(one, actions))
     .flatMap(({ application: { name }, placed: { instance }, service }) => {
@@ -43,6 +45,27 @@ export function revertedByInventory(
     });
   return [...removed, ...changed];
 }
+
+const removedBy = (actions: readonly Action[], cluster: Cluster): readonly string[] =>
+  [...new Set(actions.map(({ component }) => component))]
+    .filter((component) => isApplication(component) && findApplication(cluster, component) === undefined)
+    .map(applicationNameOf);
+
+/** Two teams may each have a file for the same cluster, with only their own applications. */
+export const removedFromOtherInventory = (
+  actions: readonly Action[],
+  cluster: Cluster,
+  recorded: ReadonlyMap<string, DeployedCode>,
+): readonly Consequence[] =>
+  removedBy(actions, cluster).flatMap((name) => {
+    const inventory = recorded.get(name)?.inventory;
+    return inventory === undefined || inventory === basename(cluster.file)
+      ? []
+      : reverting(
+          name,
+          `is stopped and uninstalled, although it was launched from ${inventory}. To leave it alone, run "fams-ops launch NAME"`,
+        );
+  });
 
 /** `unknown`: the history cannot show whether the code is older. */
 export type CodeStanding = { readonly kind: 'current' } | { readonly kind: 'stale' | 'unknown'; readonly reason: string };
