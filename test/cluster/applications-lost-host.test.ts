@@ -1,5 +1,5 @@
-// The host of two plain programs is lost and replaced. One has state, and the other has never written a file.
-import { join } from 'node:path';
+// The host of two plain programs is lost and replaced. One has state, and the other only a log and a pid file.
+import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { writeBesideInventory } from '../support/applications/totals.js';
 import { describeGenerations, type ClusterOptions } from '../support/bed/cluster-fixture.js';
@@ -42,7 +42,7 @@ describeGenerations('programs on a lost host', options, ({ bed, fams, kcat, faul
 
   it('are reported as down, in the first line', async () => {
     writeBesideInventory(fams, 'billing.sh', '#!/bin/sh\necho start >>"$FAMS_OPS_CHECKPOINT/starts"\nexec sleep 86400\n');
-    writeBesideInventory(fams, 'mailer.sh', '#!/bin/sh\nexec sleep 86400\n');
+    writeBesideInventory(fams, 'mailer.sh', '#!/bin/sh\necho $$ >mailer.pid\necho start >>mailer.log\nexec sleep 86400\n');
     await fams.bundle();
     await fams.succeed('provision');
     await fams.succeed('launch', '--yes');
@@ -66,12 +66,15 @@ describeGenerations('programs on a lost host', options, ({ bed, fams, kcat, faul
     expect(await forEachProgram('cat $p/oom_score_adj')).toBe('1000\n1000\n');
   });
 
-  it('are held if their files are deleted while they are stopped', async () => {
+  it('are held if their files are deleted while they are stopped, unless those are a cache', async () => {
     await fams.succeed('stop', 'billing');
     await faults.run(2, ['mv', STATE, '/home/fams/starts']);
     expect((await fams.fail(1, 'NOT_READY', 'start', 'billing')).what).toContain('have no files any more');
-    await faults.run(2, ['mv', '/home/fams/starts', STATE]);
-    await fams.succeed('restart', 'billing');
+    await fams.writeInventory({ applications: [{ ...program('billing'), state: 'cache' }, program('mailer')] });
+    await faults.run(2, ['rm', '-r', dirname(STATE)]);
+    await fams.succeed('launch', '--yes');
+    await fams.writeInventory();
+    await fams.succeed('launch', '--yes');
   });
 
   it('are reported while they are suspended, or cut off from Kafka', async () => {

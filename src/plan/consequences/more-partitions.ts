@@ -15,9 +15,9 @@ export async function morePartitionsWarnings(
   logs: LogInspector,
 ): Promise<readonly Consequence[]> {
   const byName = indexByName(topics);
-  const growing = alterations.flatMap(({ name, change: { partitions: to } }) => {
+  const growing = alterations.flatMap(({ name, change: { partitions: to, set } }) => {
     const partitions = (byName.get(name)?.partitions ?? []).map(({ partition }) => ({ topic: name, partition }));
-    return to === null ? [] : [{ name, partitions, to }];
+    return to === null ? [] : [{ name, partitions, to, set }];
   });
   if (growing.length === 0) return [];
   const all = growing.flatMap(({ partitions }) => partitions);
@@ -29,9 +29,9 @@ export async function morePartitionsWarnings(
   };
   return growing
     .filter(({ partitions }) => !partitions.map(partitionName).every(isEmpty))
-    .map(({ name, partitions, to }): Consequence => {
+    .map(({ name, partitions, to, set }): Consequence => {
       const text = `${name}: with ${partitions.length} -> ${to} partitions, ${EFFECT}`;
-      return isCompacted({ ...byName.get(name)?.inherited, ...byName.get(name)?.config })
+      return isCompacted({ ...byName.get(name)?.inherited, ...byName.get(name)?.config, ...set })
         ? { kind: 'splits-keys', text: `${text}. The topic is compacted, so no update or tombstone replaces the old values of those keys` }
         : { kind: 'affects-clients', text };
     });

@@ -95,7 +95,7 @@ function planReset(name: string, { resolved, facts }: Observed): PlannedReset {
   const deletesOffsets = usesSpark(deployed.application);
   const effect = deletesOffsets
     ? `so ${name} loses its state and begins at its starting offsets again`
-    : `but keeps the consumer groups and topics of ${name}, from which Kafka Streams restores its state`;
+    : `but keeps the working directory, the consumer groups and the topics of ${name}, from which Kafka Streams restores its state`;
   const action = {
     ...actionHead(host.host, component, 'application-reset'),
     summary: `delete the checkpoint${deletesOffsets ? ' and the offsets' : ''} of ${name}`,

@@ -107,7 +107,11 @@ export class ProgramCarrier implements Carrier {
     const { uncopied } = source.program;
     if (uncopied !== undefined)
       return { kind: 'stay', reason: `it has written ${uncopied}, outside FAMS_OPS_CHECKPOINT and its working directory` };
-    if (!files.hasState) return { kind: files.caches.length > 0 ? 'clear' : 'none' };
+    if (!files.hasState) {
+      // Without files on either side, nothing is outdated, although the new primary may remember earlier ones.
+      const theirs = await filesOf(target, handover).catch((error: unknown) => void reasonOf(error));
+      return { kind: files.caches.length > 0 || (theirs?.hasRun === true && !theirs.files.hasState) ? 'clear' : 'none' };
+    }
     if (!target?.program) return { kind: 'stay', reason: `${handover.standby.member.cluster.file} does not declare the program` };
     if (source.isWorking) return { kind: 'stay', reason: 'its files follow only if it is stopped' };
     // The plan must tell of a host that cannot be reached.

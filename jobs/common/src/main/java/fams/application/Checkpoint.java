@@ -66,16 +66,18 @@ final class Checkpoint {
     // A request of 0.9.0 has only the location.
     if (lines.length < 3 ? hasStartedSince("", Files.getLastModifiedTime(request).toMillis()) : hasStartedSince(lines[1], Long.parseLong(lines[2]))) {
       Launcher.say("discarding a reset from before the last start of the application");
-    } else {
-      eraser.erase();
-      Properties emptied = new Properties();
-      emptied.put(RESET, "true");
-      emptied.put(FAILOVERS, Long.toString(failovers()));
-      write(emptied);
-      Files.deleteIfExists(stamp);
-    }
+    } else startOver(eraser);
     Files.delete(request);
     LocalFiles.sync(request.getParent());
+  }
+
+  void startOver(Eraser eraser) throws IOException {
+    eraser.erase();
+    Properties emptied = new Properties();
+    emptied.put(RESET, "true");
+    emptied.put(FAILOVERS, Long.toString(failovers()));
+    write(emptied);
+    Files.deleteIfExists(stamp);
   }
 
   void eraseDirectory() throws IOException {

@@ -48,9 +48,7 @@ final class Clearance {
         checkpoint.resetIfRequested(settings.runFile("reset"), () -> workload.erase(checkpoint));
         workload.prepare();
         StateMarker marker = assignment.stateMarker();
-        checkpoint.requireNoLostState(isCache() ? StateMarker.STATELESS : marker, !settings.usesSpark() && hasState());
-        if (guardsFiles()) checkpoint.requireFiles(hasFiles());
-        boolean hadOtherHost = checkpoint.open(assignment.clusterId(), settings.usesSpark() && assignment.hasCommittedOffsets());
+        boolean hadOtherHost = open(assignment, marker);
         String lostState = variables.keepLiteralCheckpoint(checkpoint, generation::storageAt);
         boolean hasState = hasState();
         if (marker != (hasState ? StateMarker.STATEFUL : StateMarker.STATELESS)) assignment.setStateMarker(hasState);
@@ -78,6 +76,20 @@ final class Clearance {
       throw new Hold(Hold.Cause.UNASSIGNED, "the cluster is a standby");
   }
 
+  /** A program that rebuilds its files starts without them if they are missing or outdated. */
+  private boolean open(Assignment assignment, StateMarker marker) throws Hold, IOException {
+    try {
+      checkpoint.requireNoLostState(isCache() ? StateMarker.STATELESS : marker, !settings.usesSpark() && hasState());
+      if (guardsFiles()) checkpoint.requireFiles(hasKeptFiles());
+      return checkpoint.open(assignment.clusterId(), settings.usesSpark() && assignment.hasCommittedOffsets());
+    } catch (Hold reason) {
+      if (reason.cause != Hold.Cause.CHECKPOINT || !isCache() || settings.usesSpark()) throw reason;
+      Launcher.say("starting with an empty cache, because " + reason.getMessage());
+      checkpoint.startOver(checkpoint::eraseDirectory);
+      return checkpoint.open(assignment.clusterId(), false);
+    }
+  }
+
   private boolean isCache() {
     return settings.get("state").equals("cache");
   }
@@ -96,9 +108,14 @@ final class Clearance {
     return StateMarker.hasStateIn(Paths.get(checkpoint.location()), true) || StateMarker.hasStateIn(Paths.get(settings.get("workingDirectory")), false);
   }
 
+  /** What a scheduled program leaves in its working directory is often output that somebody collects between two runs. */
+  private boolean hasKeptFiles() throws IOException {
+    return settings.everyMs() == 0 ? hasFiles() : StateMarker.hasStateIn(Paths.get(checkpoint.location()), true);
+  }
+
   /** The local part of {@link #markState}, which a stop must not skip: a program may delete its last file as it ends. */
   void noteFiles() throws Hold, IOException {
-    if (guardsFiles()) checkpoint.noteFiles(hasFiles());
+    if (guardsFiles()) checkpoint.noteFiles(hasKeptFiles());
   }
 
   /** Tells the cluster of the application's first state. */
@@ -113,7 +130,7 @@ final class Clearance {
   void checkWhileWaiting() throws InterruptedException {
     try {
       checkpoint.requireOwnership();
-      if (guardsFiles()) checkpoint.requireFiles(hasFiles());
+      if (guardsFiles()) checkpoint.requireFiles(hasKeptFiles());
     } catch (Hold reason) {
       await();
     } catch (IOException | RuntimeException e) {

@@ -18,17 +18,17 @@ enum StateMarker {
 
   /**
    * Whether a plain program has a file in this directory that it could not rebuild.
-   * @param countsLinks false for the working directory, whose links lead to the code
+   * @param isCheckpoint false for the working directory, which also has the links to the code, and logs
    */
-  static boolean hasStateIn(Path directory, boolean countsLinks) throws IOException {
+  static boolean hasStateIn(Path directory, boolean isCheckpoint) throws IOException {
     try {
       List<Path> entries = LocalFiles.list(directory);
       if (entries.contains(directory.resolve(STREAMS_FILE))) return false;
       for (Path entry : entries) {
         String name = entry.getFileName().toString();
-        // The lock of a cache is created before its contents.
-        if (name.contains(Checkpoint.RECORD) || name.startsWith(".fams-ops-") || name.equals(".lock")) continue;
-        if (Files.isSymbolicLink(entry) ? countsLinks : !Files.isDirectory(entry) || hasStateIn(entry, countsLinks)) return true;
+        if (name.contains(Checkpoint.RECORD) || name.startsWith(".fams-ops-") || name.endsWith(".lock") || name.endsWith(".pid")) continue;
+        if (!isCheckpoint && name.matches(".*\\.log(\\.\\d+)?")) continue;
+        if (Files.isSymbolicLink(entry) ? isCheckpoint : !Files.isDirectory(entry) || hasStateIn(entry, isCheckpoint)) return true;
       }
       return false;
     } catch (NoSuchFileException e) {

@@ -107,6 +107,7 @@ public class CheckpointTest {
     Files.createFile(cache.resolve("kafka-streams-process-metadata"));
     Files.createFile(cache.resolve("store"));
     Files.createSymbolicLink(dir.resolve("link"), cache);
+    for (String name : new String[] {"app.pid", "app.log", "app.log.1"}) Files.createFile(dir.resolve(name));
     assertFalse(StateMarker.hasStateIn(dir, false));
     assertTrue(StateMarker.hasStateIn(dir, true));
     Files.createFile(dir.resolve("streams/own.db"));
