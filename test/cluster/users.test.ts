@@ -227,6 +227,7 @@ describe.skipIf(process.platform !== 'linux')('users with access: closed', () =>
   });
 
   it('lose their ACLs when they leave the inventory, and their password with --remove-user', async () => {
+    await fams('client-config', '--user', 'shop', '--format', 'kafkajs', '--output', 'shop.cjs', '--new-password');
     sandbox.write('users.yaml', inventory(sandbox.dir, REPORT));
     expect((await fams('provision')).result).toMatchObject({ changes: 1, notes: [expect.stringContaining('--remove-user shop')] });
     expect((await userStatuses()).toSorted()).toEqual(['ok: user report', 'ok: user shop']);
