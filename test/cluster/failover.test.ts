@@ -180,13 +180,17 @@ describeCluster('a standby cluster', { hosts: 2, generation: KAFKA_4, deploy: 'n
     expect(result.topics).toEqual([{ name: 'orders', lastCopied: expect.stringMatching(/^\d{4}-/) as string }]);
     await produce(west, 20);
     await bed.boot(east.host);
-    // Without the other inventory, east cannot know of the takeover, as when it starts at boot.
+    // Without the other inventory and without a link, east cannot know of the takeover.
+    await bed.part(east.host, west.host);
     await rename(west.fams.inventory, `${west.fams.inventory}.lost`);
     const { stderr } = await east.fams.run('start');
     await rename(`${west.fams.inventory}.lost`, west.fams.inventory);
     expect(stderr).toContain('so east starts as the primary');
     await east.kcat(['-P', '-t', 'orders', '-p', '0'], 'only on east\n');
     expect(await findings(west)).toMatch(/mirror.roles crit both clusters accept writes/);
+    // Its broker goes on asking.
+    await bed.join(east.host, west.host);
+    await expect.poll(() => findings(west), { timeout: 90_000 }).toMatch(/mirror.roles crit east denies writes/);
     await west.fams.exitWith(1, 'provision');
     expect(await isBlocked(east)).toBe(true);
     expect(await findings(west)).toMatch(/mirror.topics crit .*only east has the records of orders\/0 at offsets/);
