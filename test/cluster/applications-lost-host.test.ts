@@ -107,6 +107,8 @@ describeGenerations('programs on a lost host', options, ({ bed, fams, kcat, faul
     await fams.succeed('launch', '--yes');
     const { missing } = (await fams.exitWith(3, 'backup', join(bed.home, 'second'))).result;
     expect(missing).toEqual([expect.stringContaining('are not saved: /home/fams/billing.db.')]);
+    // The restore has given it a checkpoint, for which there is another question.
+    await fams.succeed('applications', 'reset', 'mailer', '--yes');
     await fams.writeInventory({ applications: [program('billing'), { ...program('mailer'), name: 'notify' }] });
     expect(JSON.stringify(await fams.fail(2, 'QUESTION_UNANSWERED', 'launch'))).toContain('seems to be mailer under a new name');
   });

@@ -30,8 +30,8 @@ export interface FaultTarget {
   /** The hosts of its cluster, and those of the other cluster of a pair. */
   readonly clusterHosts: readonly number[];
   readonly peerHosts: readonly number[];
-  /** Kafka may elect that replica after a power cut of all hosts, and then loses records. */
-  readonly hasCorruptReplica?: boolean;
+  /** A replica is corrupt or lost. After a power cut of all hosts, Kafka may elect it or wait for it, and the repair needs the operator's consent. */
+  readonly lacksReplica?: boolean;
 }
 
 export type Fault = (target: FaultTarget, random: Random) => PlannedFault;
@@ -94,8 +94,8 @@ const powerOff: Fault = ({ host }, random) => ({
 });
 
 /** Half of the time, all hosts of the cluster lose power together. */
-const lateAddress: Fault = ({ host, clusterHosts, hasCorruptReplica = false }, random) => {
-  const affected = random.chance(0.5) && !hasCorruptReplica ? clusterHosts : [host];
+const lateAddress: Fault = ({ host, clusterHosts, lacksReplica = false }, random) => {
+  const affected = random.chance(0.5) && !lacksReplica ? clusterHosts : [host];
   return {
     title: `power cut of host ${affected.join(', ')} with a late address`,
     seconds: random.between(40, 70),

@@ -76,7 +76,10 @@ function* stepsFrom(initial: DesiredState, random: Random, options: ScheduleOpti
     const operation = ALL_OPERATIONS[operationName](state, random, number);
     const { command, line } = pickLine(operation.commands, random);
     const target = faultTarget(pickHost(command.state, random), state);
-    const fault = ALL_FAULTS[faultName]({ ...target, hasCorruptReplica: operationName === 'corrupt-replica' }, random);
+    const fault = ALL_FAULTS[faultName](
+      { ...target, lacksReplica: operationName === 'corrupt-replica' || operationName === 'replace' },
+      random,
+    );
     const moment = momentAt(operation.commands.indexOf(command), line, random);
     state = operation.finalState ?? operation.commands.at(-1)?.state ?? state;
     yield { number, operation: { ...operation, name: operationName }, fault: { ...fault, name: faultName }, moment, state };

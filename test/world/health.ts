@@ -58,8 +58,7 @@ export async function checkHealthThroughout(sim: Simulation): Promise<void> {
     const down = [...launched].filter((name) => !runningIn(sim).includes(name));
     if (down.length > 0 && (await problemsOf(sim, cluster)).length === 0)
       throw new Violation(`healthy after ${event}, although ${down.join(', ')} is down`);
-    // To stop a service and take it out of the inventory is a removal, so only a lost one must show.
-    if (event === 'replace' && down.length > 0 && (await problemsOf(sim, withoutStreaming(cluster))).length === 0)
+    if (down.length > 0 && (await problemsOf(sim, withoutStreaming(cluster))).length === 0)
       throw new Violation(`healthy for an old inventory, although ${down.join(', ')} is down`);
   };
   const lose = async (host: HostName): Promise<void> => {

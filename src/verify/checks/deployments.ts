@@ -1,5 +1,5 @@
 import type { Finding } from '../../model/check.js';
-import { check, CLUSTER_FINDING_TARGET, conditional, crit, facts, ok, ops, remedy, unknown } from '../../model/checks/check.js';
+import { check, CLUSTER_FINDING_TARGET, conditional, crit, facts, ok, ops, remedy, unknown, warn } from '../../model/checks/check.js';
 import { deploymentName, type Deployment } from '../../model/deployments.js';
 import type { FactsByHost } from '../../model/facts.js';
 import { isApplication } from '../../model/queries/applications.js';
@@ -14,13 +14,14 @@ export const hostDeployments = check({
   title: 'Everything that was launched is accounted for',
   needs: { facts },
   impact: ({ status, target }) => {
-    if (!isApplication(target.split('/')[1] ?? '')) return status === 'crit' ? 'service-stopped' : null;
+    if (!isApplication(target.split('/')[1] ?? '')) return status === 'unknown' ? null : 'service-stopped';
+    if (status === 'warn') return 'application-stopped';
     return status === 'crit' ? 'application-down' : 'application-unknown';
   },
   explain:
     'The hosts record which applications and services of the streaming tier "fams-ops launch" has started, until a launch or a destroy ' +
     'removes them. Those that the inventory has are left to their own checks, even if their host has lost all its files. This check ' +
-    'covers the rest, as in an old copy of the inventory: it is critical if one is not running, and unknown if the inventory lacks its ' +
+    'covers the rest, as in an old copy of the inventory: it is critical if one is not running, a warning if it was stopped, and unknown if the inventory lacks its ' +
     'host or the record is damaged. A standby runs no applications.',
   judge: ({ facts }, resolved) => {
     const { deployments, damaged } = resolved.deploymentRecord;
@@ -53,8 +54,8 @@ function judgeDeployment(deployment: Deployment, resolved: ResolvedCluster, fact
   if (!cluster.hosts.some(({ name }) => name === host)) return unknown(target, 'was launched on a host that this inventory lacks', FIX);
   const own = facts.get(host);
   const service = own?.services[component];
-  // To stop a service and delete it from the inventory is also a removal.
-  const isRetired = isCurrent && service?.stoppedOnPurpose === true;
-  if (own === undefined || isServiceActive(service) || service?.isFinished === true || isRetired) return null;
+  if (own === undefined || isServiceActive(service) || service?.isFinished === true) return null;
+  // A copy that merely lacks it looks the same as one from which it was deleted, so only `launch` ends the expectation.
+  if (service?.stoppedOnPurpose === true) return warn(target, 'stopped', 'was launched and is stopped, and this inventory lacks it', FIX);
   return crit(target, service?.state ?? 'absent', 'was launched and is not running, and this inventory lacks it', FIX);
 }

@@ -81,7 +81,8 @@ function judgeUnprovisioned({ host, components }: Unprovisioned['roles'][number]
 function impactOfService({ target, status, tier, value }: FindingOutcome): ImpactKind | null {
   if (status === 'unknown') return null;
   if (target === CLUSTER_FINDING_TARGET) return 'kafka-down';
-  if (!isApplication(target.split('/')[1] ?? '')) return tier === 'streaming' && value === 'stopped' ? 'service-stopped' : null;
+  if (!isApplication(target.split('/')[1] ?? ''))
+    return tier === 'streaming' && (value === 'stopped' || value === 'absent') ? 'service-stopped' : null;
   if (value === 'stopped' || value === 'absent') return `application-${value}`;
   return status === 'crit' ? 'application-down' : 'application-unstable';
 }

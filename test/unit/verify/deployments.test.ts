@@ -62,9 +62,10 @@ it('misses one that a release without the record has launched', () => {
   ]);
 });
 
-it('accepts one that runs, or that was stopped and then deleted from the inventory', () => {
-  for (const service of [{}, { state: 'stopped', pid: null, stoppedOnPurpose: true } as const])
-    expect(problemsOf(undeclared, copies(recordText(HOST)), service)).toEqual([]);
+it('accepts one that runs, but not one that is stopped and that only a launch has yet to remove', () => {
+  expect(problemsOf(undeclared, copies(recordText(HOST)), {})).toEqual([]);
+  const stopped = { state: 'stopped', pid: null, stoppedOnPurpose: true } as const;
+  expect(problemsOf(undeclared, copies(recordText(HOST)), stopped)).toEqual([`warn host.deployments ${TARGET}`]);
 });
 
 it('cannot judge a host that the inventory lacks, or a record without a majority of intact copies', () => {

@@ -44,7 +44,7 @@ it('names the cost and the key for a slow disk only while the brokers flush', ()
   expect(judgeFsyncTime('h1', '/data', 20, {})).toMatchObject({
     message:
       'an fsync in /data takes 20 ms, so each replicated write waits at least 40 ms, and a partition takes at most 50 batches per second',
-    fix: 'Put the log directory on an SSD. If the hosts cannot lose power together, set "kafka.durability: replicate".',
+    fix: 'Put the log directory on an SSD. If the hosts cannot lose power together, set kafka.durability to replicate.',
   });
   expect(judgeFsyncTime('h1', '/data', 20, { durability: 'replicate' })).toMatchObject({
     message: 'an fsync in /data takes 20 ms',
