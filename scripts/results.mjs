@@ -585,7 +585,7 @@ export const RESULTS = {
     notes: [
       '`changes` counts the actions whose `outcome` is `changed`. Other outcomes are `ok` (already in the desired state), `failed`, `skipped` (by `--limit`) and `not-run`. `diff`, `outcome` and `ms` are optional.',
       '`notes` lists remarks that are not actions. Only in a plan, `pendingRemovals` lists the users with access that the inventory no longer declares, if there are any. `unreachable` lists the hosts for which nothing was planned or changed.',
-      '`warnings` is present if the plan has [any](changes.md), each with a `text`, `needsConfirmation` and a `kind`: `deletes-data`, `restores-access`, `removes-access`, `affects-clients`, `weakens-durability`, `reverts-application`, `superseded-inventory` or `other`.',
+      '`warnings` is present if the plan has [any](changes.md), each with a `text`, `needsConfirmation` and a `kind`: `deletes-data`, `restores-access`, `removes-access`, `affects-clients`, `weakens-durability`, `reverts-application`, `splits-keys`, `superseded-inventory` or `other`.',
       '`consoles` lists web UIs. `clients` is the result of `client-config`.',
       '`aside` summarizes a problem in the streaming tier, or is null. `next` is the suggested next command.',
       '`clients` and `verify` are null with `--plan`.',
@@ -833,7 +833,12 @@ export const RESULTS = {
     notes: '`locks` has one entry per host that holds the lock.',
   },
   verify: {
-    example: { ...VERDICT, startedAt: '2026-11-22T21:11:12.118Z', ms: 2355 },
+    example: {
+      ...VERDICT,
+      impact: { headline: 'clients are not affected, but one more failure stops writes. 192.168.1.3/kafka is down.', isUrgent: false },
+      startedAt: '2026-11-22T21:11:12.118Z',
+      ms: 2355,
+    },
     notes: [
       '`target` is a host, `host/component`, a topic, `topic/partition`, `group/topic` or `cluster`.',
       '`status` is `ok`, `warn`, `crit`, `unknown` or `skip`. The overall status is never `skip`.',

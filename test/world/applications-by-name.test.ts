@@ -1,6 +1,7 @@
 // Random histories of three applications and the example job: edits, moves, removals, upgrades, and runs by name or in full, some killed.
 // Invariant: `launch NAME` changes no process, assignment or file of another service. The plans are the real ones.
 import { expect, it } from 'vitest';
+import { NO_DEPLOYMENTS } from '../../src/model/deployments.js';
 import { planApplications } from '../../src/features/applications/plan/launch.js';
 import { parseInventory } from '../../src/inventory/parse.js';
 import type { ComponentName } from '../../src/model/cluster.js';
@@ -69,7 +70,8 @@ class History {
       ([name, one]) => [name, { ...one, digest: this.digests.get(name) ?? '' }] as const,
     );
     return filterComponents(
-      resolveCluster(cluster, Object.fromEntries(bundles), this.facts),
+      // The model writes no deployment record, so its applications would count as those of an earlier release.
+      { ...resolveCluster(cluster, Object.fromEntries(bundles), this.facts), deploymentRecord: NO_DEPLOYMENTS },
       componentTierFilter(componentSpecs, 'streaming'),
     );
   }

@@ -166,3 +166,15 @@ it.each([
   const decide = decideServiceActions({ verb: 'start', limit: [], components: ['app-totals'] });
   expect(decide({ resolved, facts, factErrors: new Map(), metadata: { ok: false, reason: '' } }).stages).toMatchObject(stages);
 });
+
+it('expects the checkpoint of an application of an earlier release whose host is now empty', () => {
+  const base = resolvedWith({});
+  const { host } = totalsOf(base).placed.instance;
+  const facts = new Map([[host.name, freshHost(host.name)]]);
+  const actionsFor = (entry: { readonly isAdopted?: true }) => {
+    const deployments = [{ component: 'app-totals', host: host.name, ...entry } as const];
+    const resolved = { ...base, deploymentRecord: { sequence: 1, deployments, damaged: [] } };
+    return planCheckpointMove(totalsOf(resolved, facts), resolved, facts, { reachable: [host.name], includesLostHost: false }).actions;
+  };
+  expect([actionsFor({ isAdopted: true }).length, actionsFor({}).length]).toEqual([1, 0]);
+});
