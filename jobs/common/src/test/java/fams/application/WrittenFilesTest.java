@@ -21,7 +21,7 @@ public class WrittenFilesTest {
       Files.createDirectories(path(name).getParent());
       Files.createFile(path(name));
     }
-    return WrittenFiles.describe(path("work"), path("v"));
+    return WrittenFiles.find(path("work"), path("v")).toString();
   }
 
   @Test
