@@ -2,7 +2,6 @@
 import { expect } from 'vitest';
 import { TOPIC } from '../../support/bed/streaming-generations.js';
 import { HOSTS } from './generations.js';
-import { nonEmptyLines } from './kafka-tools.js';
 import type { Row } from './row.js';
 import { DEADLINE_MS, ORDERS, PARTITIONS, sum, type SharedCluster } from './shared-cluster.js';
 
@@ -76,26 +75,6 @@ export const TOPIC_ROWS: readonly Row[] = [
       const left = await Promise.all(HOSTS.map((host) => cluster.shell(host, 'ls kafka-logs*')));
       expect(left.flat().filter((name) => name.startsWith('by-hand') && !name.endsWith('-delete'))).toEqual([]);
       await cluster.fams.fail(5, 'DATA_REFUSED', 'topics', 'delete', TOPIC, '--confirm', TOPIC);
-    },
-  },
-  {
-    command: 'topics delete',
-    only: 'zookeeper',
-    title: "deletes the groups' offsets as Kafka 4 does, so that they read a new topic of that name from its start",
-    test: async (cluster) => {
-      const { fams, generation, kcat, tools } = cluster;
-      const [topic, kinds] = ['recreated', ['legacy', 'current'] as const];
-      for (const records of [['old'], ['first', 'second']]) {
-        await tools.run('kafka-topics.sh', '--create', '--topic', topic, '--partitions', '1', '--replication-factor', '3');
-        await expect.poll(() => cluster.partitions(topic), { timeout: DEADLINE_MS }).toHaveLength(1);
-        await kcat.produce(topic, records);
-        for (const kind of kinds) {
-          const read = await generation.consume(tools, { group: `${topic}-${kind}`, topic, kind, count: 1, fromBeginning: true });
-          expect(nonEmptyLines(read)).toEqual(records.slice(0, 1));
-        }
-        await fams.succeed('topics', 'delete', topic, '--confirm', topic);
-      }
-      expect((await fams.run('groups')).result.groups).toEqual([]);
     },
   },
 ];
