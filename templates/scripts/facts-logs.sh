@@ -32,14 +32,14 @@ complaints_of() {
     line log "$number unreadable"
     return
   fi
-  # Log timestamps are in the host's local time, without a time zone.
-  line log "$number $(date -d "@$since" '+%Y-%m-%d %H:%M:%S' 2>/dev/null)"
+  # Log timestamps are in the host's local time, without a time zone. Those of an application are in UTC, with a T.
+  line log "$number $(date -d "@$since" '+%Y-%m-%d %H:%M:%S' 2>/dev/null),$(date -u -d "@$since" +%Y-%m-%dT%H:%M:%S 2>/dev/null)"
   block "lines $number" error_lines "$path"
 }
 
 # Prints each matching line, truncated and prefixed with the most recent timestamp, because stack trace lines have none.
 error_lines() {
   tail -c "$log_end" <"$1" 2>/dev/null | LC_ALL=C sed -nE '
-    /^[0-9]{4}-[0-9]{2}-[0-9]{2} [0-9]{2}:[0-9]{2}:[0-9]{2}/ { h; s/^(.{19}).*$/\1/; x; }
+    /^[0-9]{4}-[0-9]{2}-[0-9]{2}( [0-9:]{8}|T[0-9:.]{12}Z)/ { h; s/^(.{19}).*$/\1/; x; }
     /'"$error_pattern"'/ { G; s/^(.*)\n(.*)$/\2 \1/; s/^(.{400}).*$/\1/; p; }' | tail -n "$max_lines"
 }

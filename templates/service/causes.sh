@@ -114,13 +114,13 @@ out_of_memory() {
 }
 
 # last_error: prints, on one line, the exception that ended the last process, or else its last output. Kafka 4 writes most startup errors
-# only to its log.
+# only to its log. In that of an application, each line starts with its time.
 last_error() {
   error=$(out_of_memory)
   # The launcher of an application records it.
   [ -n "$error" ] || error=$(head -n 1 "$run.failure" 2>/dev/null)
   [ -n "$error" ] || error=$(written_since "$out" "$out_from" | root_cause)
-  [ -n "$error" ] || error=$(written_since "$log" "$log_from" | root_cause)
+  [ -n "$error" ] || error=$(written_since "$log" "$log_from" | LC_ALL=C sed -E 's/^[0-9-]{10}T[0-9:.]{12}Z //' | root_cause)
   [ -n "$error" ] || error=$(written_since "$out" "$out_from" | without_stack_frames | tail -n 3 | tr '\n' ' ')
   printf '%s\n' "${error% }" | cut -c 1-500
 }

@@ -128,7 +128,7 @@ describeCluster(
 
     it('a stop reaches the finally of Python, and leaves no process', async () => {
       await fams.succeed('stop', ...ALL);
-      expect(await logOf('mailer')).toMatch(/stopping the application\nclosed\s*$/);
+      expect(await logOf('mailer')).toMatch(/stopping the application\n\S+Z closed\s*$/);
       expect(await programs()).toEqual([]);
     });
 
@@ -140,7 +140,7 @@ describeCluster(
       await fams.succeed('restart', 'report');
       const { checks } = (await fams.run('verify', '--only', 'kafka.lag')).result;
       expect(checks.find(({ target }) => target === 'etl-report/orders')).toMatchObject({ status: 'ok', value: 1 });
-      expect((await logOf('report')).match(/^closed$/gm)).toHaveLength(1);
+      expect((await logOf('report')).match(/^\S+Z closed$/gm)).toHaveLength(1);
     });
   },
 );

@@ -144,9 +144,13 @@ function parseLogErrors(records: ParsedScriptOutput): (service: number) => LogEr
 /** Length of a log timestamp such as `2026-01-31 23:59:59`. */
 const TIMESTAMP_LENGTH = 19;
 
-/** @param since timestamp in the host's local time, in the same format as its logs */
+/** @param since the timestamp in the host's local time, a comma, and the same in UTC, in the formats of the logs */
 function logErrorsSince(since: string, text: string): LogErrors {
-  const lines = text.split('\n').filter((line) => line.slice(0, TIMESTAMP_LENGTH) > since && /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d /.test(line));
+  const [local = '', utc = ''] = since.split(',');
+  const lines = text.split('\n').filter((line) => {
+    const separator = /^\d{4}-\d\d-\d\d([ T])\d\d:\d\d:\d\d /.exec(line)?.[1];
+    return separator !== undefined && line.slice(0, TIMESTAMP_LENGTH) > (separator === 'T' ? utc : local);
+  });
   const newest = lines.at(-1)?.slice(TIMESTAMP_LENGTH + 1);
   return { readable: true, count: lines.length, newest: newest?.trim() ?? null };
 }

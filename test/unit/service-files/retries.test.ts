@@ -100,6 +100,7 @@ describe.each(SHELLS)('%s', (shell) => {
       `echo 'WARNING: restricted method'; printf '%s\\nINFO shut down\\n' '${TRACE}' >>"$HOME/.fams-ops/test/log/kafka.log"`,
       BIND,
     ],
+    ["an application's log", `echo '${TRACE}' | sed 's/^/2026-03-05T10:00:00.123Z /' >>"$HOME/.fams-ops/test/log/kafka.log"`, BIND],
     [
       'before an error in the shutdown that follows',
       `printf '%s\\n' '${TRACE}' 'ERROR Fatal error during broker shutdown.' 'java.lang.IllegalStateException: not started'`,

@@ -71,6 +71,13 @@ describe.each(SHELLS)('%s', (shell) => {
     };
   }
 
+  it("reads the UTC times of an application's log", { timeout: TIMEOUT_MS }, async () => {
+    const testHost = await host();
+    const [before, after] = [STARTED - 1000, STARTED + 1000].map((ms) => `${new Date(ms).toISOString()} java.lang.OutOfMemoryError`);
+    testHost.log(`${before}\n${after}\n`);
+    expect(await testHost.complaints()).toEqual({ readable: true, count: 1, newest: after });
+  });
+
   it('reports the latest severe error since the process started, including in stack traces', { timeout: TIMEOUT_MS }, async () => {
     const testHost = await host();
     testHost.log(

@@ -5,7 +5,6 @@ import static fams.application.Threads.quietly;
 
 import fams.streaming.Signals;
 import fams.streaming.SubmitDiagnostics;
-import fams.streaming.Timestamps;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
@@ -243,6 +242,6 @@ public final class Launcher {
   }
 
   static void say(String message) {
-    System.err.println(Timestamps.iso(System.currentTimeMillis()) + " fams-ops: " + message);
+    System.err.println("fams-ops: " + message);
   }
 }

@@ -1,5 +1,6 @@
 package fams.application;
 
+import fams.streaming.Timestamps;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,7 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.function.Consumer;
 
-/** Takes the application's standard output and error, redacted and bounded. A write error never reaches the application. */
+/** Takes the application's standard output and error: redacted, bounded, and each line with its time. A write error never reaches the application. */
 final class RollingLog {
   private static final int OLDER_FILES = 4;
   private static final int MAX_LINE_BYTES = 1 << 20;
@@ -45,7 +46,7 @@ final class RollingLog {
           start = i + 1;
           String redacted = secrets.redact(new String(line.toByteArray(), StandardCharsets.UTF_8));
           line.reset();
-          append(redacted.getBytes(StandardCharsets.UTF_8));
+          append(redacted);
           onRedactedLine.accept(redacted);
         }
         line.write(buffer, start, offset + length - start);
@@ -58,12 +59,14 @@ final class RollingLog {
     };
   }
 
-  private synchronized void append(byte[] redacted) {
+  /** The time is read under the lock, so that the file is in its order. An overlong line continues in the next. */
+  private synchronized void append(String redacted) {
+    byte[] line = (Timestamps.iso(System.currentTimeMillis()) + " " + redacted + (redacted.endsWith("\n") ? "" : "\n")).getBytes(StandardCharsets.UTF_8);
     try {
       if (output == null) open();
-      if (bytes > 0 && bytes + redacted.length > maxBytes) roll();
-      output.write(redacted);
-      bytes += redacted.length;
+      if (bytes > 0 && bytes + line.length > maxBytes) roll();
+      output.write(line);
+      bytes += line.length;
     } catch (IOException e) {
       // The disk is full. The next line tries again.
     }
