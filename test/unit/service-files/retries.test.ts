@@ -91,16 +91,13 @@ describe.each(SHELLS)('%s', (shell) => {
     ...Array.from({ length: 30 }, () => '\tat java.base/sun.nio.ch.Net.bind0(Native Method)'),
     '\t... 12 more',
   ].join('\n');
+  const LOG = '"$HOME/.fams-ops/test/log/kafka.log"';
   const BIND = 'java.net.BindException: Cannot assign requested address';
 
   test.each([
     ['its output', `echo '${TRACE}'`, BIND],
-    [
-      'its log',
-      `echo 'WARNING: restricted method'; printf '%s\\nINFO shut down\\n' '${TRACE}' >>"$HOME/.fams-ops/test/log/kafka.log"`,
-      BIND,
-    ],
-    ["an application's log", `echo '${TRACE}' | sed 's/^/2026-03-05T10:00:00.123Z /' >>"$HOME/.fams-ops/test/log/kafka.log"`, BIND],
+    ['its log', `echo 'WARNING: restricted method'; printf '%s\\nINFO shut down\\n' '${TRACE}' >>${LOG}`, BIND],
+    ["an application's log", `echo '${TRACE}' | sed 's/^/2026-03-05T10:00:00.123Z /' >>${LOG}`, BIND],
     [
       'before an error in the shutdown that follows',
       `printf '%s\\n' '${TRACE}' 'ERROR Fatal error during broker shutdown.' 'java.lang.IllegalStateException: not started'`,
