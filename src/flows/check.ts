@@ -3,7 +3,7 @@ import { sshLoginTimeSource } from '../model/checks/check.js';
 import { AppError } from '../errors/app-error.js';
 import { nearestName } from '../errors/nearest.js';
 import { RENAMED_PREFLIGHT_CHECKS } from '../inventory/deprecated.js';
-import { formatWarning, loadInventory } from '../inventory/load.js';
+import { formatWarnings, loadInventory } from '../inventory/load.js';
 import type { Check, CheckReport, HealthVerdict } from '../model/check.js';
 import type { Cluster } from '../model/cluster.js';
 import { resolveClusterOffline } from '../plan/resolve/resolve.js';
@@ -29,7 +29,7 @@ export type CheckCommandResult = HealthVerdict & { readonly sentence: string };
 export async function check(options: FlowOptions): Promise<Outcome<CheckCommandResult>> {
   const { cluster, warnings } = await loadInventory(options.inventory, { limits: thresholdNamesByCheck(allChecks) });
   requireHostsInInventory(cluster, options.limit);
-  for (const warning of warnings) options.sink({ kind: 'note', text: formatWarning(warning) });
+  for (const text of formatWarnings({ cluster, warnings })) options.sink({ kind: 'note', text });
   return withConnections(cluster, options, (connections) =>
     withProgressMessage(options.sink, 'Checking hosts', () => checkHosts(cluster, connections, options)),
   );

@@ -2,7 +2,7 @@
 import type { ComponentSpec } from '../model/component.js';
 import { valueAtKeyPath, type KeyPath } from './text/path.js';
 import type { InventoryProblemCollector } from './text/problems.js';
-import type { YamlSource } from './text/source.js';
+import type { InventorySource } from './include/source.js';
 
 interface DeprecatedKey {
   readonly path: KeyPath;
@@ -38,7 +38,7 @@ export const RENAMED_PREFLIGHT_CHECKS: Readonly<Record<string, string>> = {
 
 /** Returns the inventory with deprecated keys renamed or removed, and reports a warning for each. */
 export function migrateDeprecatedKeys(
-  { value }: YamlSource,
+  { value }: InventorySource,
   specs: readonly ComponentSpec[],
   problems: InventoryProblemCollector,
 ): unknown {

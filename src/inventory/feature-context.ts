@@ -2,10 +2,10 @@
 import type { Cluster, Host } from '../model/cluster.js';
 import type { ComponentSpec } from '../model/component.js';
 import type { InventoryProblemCollector } from './text/problems.js';
-import type { YamlSource } from './text/source.js';
+import type { InventorySource } from './include/source.js';
 
 export interface FeatureBuildContext {
-  readonly source: YamlSource;
+  readonly source: InventorySource;
   readonly hosts: readonly Host[];
   /** Resolves a path on the local machine. A relative one starts at the inventory's directory. */
   readonly resolvePath: (path: string) => string;
@@ -14,7 +14,7 @@ export interface FeatureBuildContext {
 export interface FeatureRuleContext {
   readonly cluster: Cluster;
   readonly specs: readonly ComponentSpec[];
-  readonly source: YamlSource;
+  readonly source: InventorySource;
   readonly problems: InventoryProblemCollector;
   /** Whether all hosts and roles are valid. If not, rules that count them would report false problems. */
   readonly hostsValid: boolean;

@@ -27,7 +27,9 @@ import { checkThresholdNames, type ThresholdNamesByCheck } from './rules/thresho
 import { checkDeclaredTopics } from './rules/topics.js';
 import { inventorySchema, type Inventory } from './schema/schema.js';
 import { kafkaSectionOf } from './text/accessors.js';
-import { YamlSource } from './text/source.js';
+import { singleFile } from './include/files.js';
+import { mergeFiles } from './include/merge.js';
+import type { InventorySource } from './include/source.js';
 import { FEATURE_RULES } from '../registry/inventory.js';
 import { pluralize } from '../util/text.js';
 
@@ -41,12 +43,16 @@ export interface ParsedInventory {
   readonly warnings: readonly InventoryProblem[];
 }
 
+/** For a text without `include`. */
+export const parseInventory = (text: string, file: string, options: ParseOptions): ParsedInventory =>
+  parseInventorySource(mergeFiles(singleFile(text, file)), options);
+
 /** @throws AppError INVENTORY_INVALID listing all problems in file order */
-export function parseInventory(text: string, file: string, options: ParseOptions): ParsedInventory {
-  const source = new YamlSource(text);
+export function parseInventorySource(source: InventorySource, options: ParseOptions): ParsedInventory {
+  const file = source.files.top.path;
   const validateWith = (defaults: DefaultRoleScope): ValidationResult => {
-    const problems = new InventoryProblemCollector(source, file);
-    const cluster = source.value === undefined ? undefined : validate(source, problems, { ...options, file, defaults });
+    const problems = new InventoryProblemCollector(source);
+    const cluster = source.value === undefined ? undefined : validate(source, problems, { ...options, defaults });
     return { cluster, errors: problems.list('error'), warnings: problems.list('warning') };
   };
   const full = validateWith('all');
@@ -55,22 +61,19 @@ export function parseInventory(text: string, file: string, options: ParseOptions
   // Compatibility: fams-ops 0.1.0 gave no host default Spark roles if any host had `roles`. Retry validation without those defaults.
   const { cluster, errors, warnings } = first !== undefined && hasMixedRoles(full.cluster) ? validateWith('storage') : full;
   if (first === undefined || cluster === undefined || errors.length > 0)
-    throw invalidInventoryError(file, full.errors, omissionIn(source, file, options));
+    throw invalidInventoryError(file, full.errors, findOmission(source, options));
   return deepFreeze({ cluster, warnings: [skippedStreamingWarning(first), ...warnings] });
 }
 
 /** For an invalid inventory. Null unless a single missing line explains all its errors. */
-export const findOmission = (text: string, file: string, options: ParseOptions): Omission | null =>
-  omissionIn(new YamlSource(text), file, options);
-
-function omissionIn(source: YamlSource, file: string, options: ParseOptions): Omission | null {
+export function findOmission(source: InventorySource, options: ParseOptions): Omission | null {
   if (source.faults.length > 0) return null;
   const schema = inventorySchema(options.specs);
-  const migrated = migrateDeprecatedKeys(source, options.specs, new InventoryProblemCollector(source, file));
+  const migrated = migrateDeprecatedKeys(source, options.specs, new InventoryProblemCollector(source));
   for (const { line, value } of completionsOf(migrated)) {
     if (!parseWithQuotedNumbers(schema, value).parsed.success) continue;
-    const problems = new InventoryProblemCollector(source, file);
-    const cluster = validate(source, problems, { ...options, file, defaults: 'all' }, value);
+    const problems = new InventoryProblemCollector(source);
+    const cluster = validate(source, problems, { ...options, defaults: 'all' }, value);
     if (cluster !== undefined && problems.list('error').length === 0)
       return { line, draft: { ...cluster, hosts: cluster.hosts.filter(({ address }) => address !== PLACEHOLDER_HOST) } };
   }
@@ -93,7 +96,6 @@ const skippedStreamingWarning = (problem: InventoryProblem): InventoryProblem =>
 });
 
 interface ValidateOptions extends ParseOptions {
-  readonly file: string;
   readonly defaults: DefaultRoleScope;
 }
 
@@ -102,7 +104,7 @@ interface ValidateOptions extends ParseOptions {
  * @param completed validated in place of the source's own value
  */
 function validate(
-  source: YamlSource,
+  source: InventorySource,
   problems: InventoryProblemCollector,
   options: ValidateOptions,
   completed?: object,
@@ -114,7 +116,7 @@ function validate(
   // The YAML parser has already reported values that are missing because of an undefined alias.
   const isReported = ({ path }: SchemaIssue): boolean =>
     valueAtKeyPath(source.value, path) === undefined &&
-    source.faults.some((fault) => path.length > 0 && formatKeyPath(fault.path) === formatKeyPath(path));
+    source.faults.some((fault) => path.length > 0 && fault.path === source.locate(path).path);
   for (const issue of issues.filter((candidate) => !isReported(candidate)))
     reportSchemaIssue(issue, { source, problems, specs, schema: () => inventoryJsonSchema(specs) });
   // Most rules depend on the Kafka version. Applying those of the default version would only add false errors.
@@ -123,7 +125,7 @@ function validate(
   if (inventory === undefined) return undefined;
   const releaseSpecs = componentSpecsFor({ kafka: { version: kafkaSectionOf(inventory).version ?? INVENTORY_DEFAULTS.kafka.version } });
   const rolesKnown = checkHostRolesExist({ inventory, specs: releaseSpecs, problems });
-  const cluster = clusterFromInventory(inventory, source, options.file, { ...options, specs: releaseSpecs }, options.defaults);
+  const cluster = clusterFromInventory(inventory, source, source.files.top.path, { ...options, specs: releaseSpecs }, options.defaults);
   const context: InventoryRuleContext = {
     cluster,
     inventory,
@@ -190,7 +192,7 @@ function invalidInventoryError(file: string, problems: readonly InventoryProblem
     'INVENTORY_INVALID',
     `The inventory has ${count}. ${omission === null ? '' : OMISSION_HINTS[omission.line]}Nothing was changed.`,
     {
-      where: { file, ...(first && { line: first.line, column: first.column }) },
+      where: { file, ...(first && { file: first.file, line: first.line, column: first.column }) },
       todo: ['Fix the problems above, then run the command again.'],
       problems,
     },

@@ -1,4 +1,5 @@
 // The desired state: the inventory with all defaults filled in. Immutable, and never contains observed values.
+import type { FileSelection } from '../util/file-pattern.js';
 import type { HotListPublishing, HotListRules } from './hot-list-settings.js';
 
 /** A host's name in the inventory; unique within a cluster. */
@@ -22,8 +23,11 @@ export type ByComponent<T> = Readonly<
 export interface Cluster {
   /** `[a-z][a-z0-9-]{0,30}` */
   readonly name: string;
-  /** Path of the inventory file, for messages. */
+  /** Path of the inventory's top file. */
   readonly file: string;
+  /** Its other files, and the patterns that may select more. Absent if it includes none. */
+  readonly includes?: FileSelection;
+  readonly envFile?: EnvFile;
   readonly hosts: readonly Host[];
   /** Networks and addresses of client applications, for firewall rules; null if the inventory does not list them. */
   readonly clients: readonly string[] | null;
@@ -51,6 +55,14 @@ export interface Cluster {
   readonly hooks: RollingRestartHooks;
   /** Absent unless the inventory enables the Prometheus exporters. Has only the ports that it sets; see metricsPortOf. */
   readonly metrics?: Readonly<Record<string, number | undefined>>;
+}
+
+export type Variables = Readonly<Record<string, string | undefined>>;
+
+export interface EnvFile {
+  readonly path: string;
+  /** Null if the file does not exist. A function, so that no dump of the cluster has the secrets. */
+  readonly variables: (() => Variables) | null;
 }
 
 /** The identity provider whose tokens the brokers accept. */
@@ -126,6 +138,8 @@ export interface UserQuota {
 export interface RollingRestartHooks {
   readonly beforeHost: readonly string[];
   readonly afterHost: readonly string[];
+  /** The files of those that are not in the top file. A hook runs in its file's directory. */
+  readonly declaredIn?: Readonly<Partial<Record<'beforeHost' | 'afterHost', string>>>;
 }
 
 export interface Host {
@@ -293,6 +307,8 @@ export interface Topic {
 }
 
 export interface TextPosition {
+  /** Absent in the inventory's top file. */
+  readonly file?: string;
   readonly line: number;
   readonly column: number;
 }

@@ -11,6 +11,8 @@ import { componentTierFilter } from './component-filter.js';
 /** Places in the text, and settings that no run applies to the cluster. */
 const IGNORED_KEYS: readonly string[] = [
   'file',
+  'includes',
+  'envFile',
   'position',
   'positions',
   'connection',

@@ -1,10 +1,11 @@
 // Registry of the inventory keys of the features. See "Add a feature" in docs/development/extending.md.
-import { connectSettingsOf } from '../features/connect/inventory/build.js';
+import { CONNECT_MERGE_KEYS, connectSettingsOf } from '../features/connect/inventory/build.js';
 import { checkConnect } from '../features/connect/inventory/rules.js';
 import { CONNECT_FIELDS } from '../features/connect/inventory/schema.js';
 import { derivedTopicsOf } from '../features/connect/model/connector-topics.js';
 import { CONNECT_TOPICS } from '../features/connect/model/names.js';
 import type { FeatureBuildContext, FeatureRuleContext } from '../inventory/feature-context.js';
+import { pathKeys, type MergeKeys } from '../inventory/include/keys.js';
 import { checkMirror } from '../features/mirror/inventory/rules.js';
 import { mirrorSchema, mirrorSettingsOf } from '../features/mirror/inventory/schema.js';
 import type { Cluster } from '../model/cluster.js';
@@ -22,6 +23,16 @@ export const FEATURE_KEYS = {
 
 /** The keys that a component's section has beyond those of every component. */
 export const FEATURE_SECTION_KEYS = { connect: CONNECT_FIELDS, spark: { storage: storageSchema.optional() } };
+
+/** How their keys merge across the files of an inventory. */
+export const FEATURE_MERGE_KEYS: readonly MergeKeys[] = [
+  CONNECT_MERGE_KEYS,
+  {
+    namedLists: { applications: {} },
+    localPaths: pathKeys(['file', 'files.*', 'requirements', 'jars.*'].map((key) => `applications.*.${key}`)),
+  },
+  { namedLists: {}, localPaths: pathKeys(['mirror.from', 'monitor.backup.directory']) },
+];
 
 /** Whether the hosts get the roles of a Spark cluster by default even with `streaming: false`. */
 export const needsSparkCluster = (inventory: object): boolean => sparkStorageOf(inventory) !== undefined;

@@ -7,7 +7,7 @@ import { openJournal } from '../apply/journal.js';
 import { detectServiceFailure } from '../apply/service-watch.js';
 import { createAdmin } from '../kafka/live.js';
 import { runtimeOf } from '../registry/live.js';
-import { formatWarning, loadInventory } from '../inventory/load.js';
+import { formatWarnings, loadInventory } from '../inventory/load.js';
 import type { Cluster, ComponentName, HostName } from '../model/cluster.js';
 import type { DeploymentTier } from '../model/component.js';
 import { packageVersion } from '../util/package-files.js';
@@ -118,7 +118,7 @@ export async function withCommandRun<R>(
       subject,
       only,
       cluster,
-      warnings: warnings.map(formatWarning),
+      warnings: formatWarnings({ cluster, warnings }),
       options,
       connections,
       skippedHosts: new Set(connections.failures.keys()),

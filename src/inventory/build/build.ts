@@ -1,5 +1,4 @@
 // Applies defaults to an inventory (host, then section, then built-in default). Never fails: the rules reject invalid values later.
-import { dirname, isAbsolute, join } from 'node:path';
 import { kafkaGenerationOf, kafkaReleaseOf } from '../../kafka/index.js';
 import type {
   ArchiveSource,
@@ -8,6 +7,7 @@ import type {
   ComponentName,
   ComponentSettings,
   Host,
+  RollingRestartHooks,
   SoftwareVersions,
   SshAccess,
   TlsFiles,
@@ -16,6 +16,7 @@ import type { ComponentSpec } from '../../model/component.js';
 import { parseBytes } from '../../util/units.js';
 import { parseSha256, parseSha512 } from '../schema/fields.js';
 import { INVENTORY_DEFAULTS } from './defaults.js';
+import { expandTilde, isArchivePath, resolveLocalPath } from './local-path.js';
 import { assignRoles, type DefaultRoleScope } from './roles.js';
 import { buildStreamingSettings } from './streaming.js';
 import { buildTopicList } from './topics.js';
@@ -28,7 +29,7 @@ import {
   sparkSectionOf,
 } from '../text/accessors.js';
 import type { HostEntryObject, Inventory, InventorySection } from '../schema/schema.js';
-import type { YamlSource } from '../text/source.js';
+import type { InventorySource } from '../include/source.js';
 import { buildServices } from './services.js';
 import { buildUsers } from './users.js';
 import { buildFeatureSettings, needsSparkCluster } from '../../registry/inventory.js';
@@ -43,13 +44,13 @@ export interface ClusterModelOptions {
 
 interface BuildContext extends ClusterModelOptions {
   readonly inventory: Inventory;
-  readonly source: YamlSource;
+  readonly source: InventorySource;
   readonly file: string;
 }
 
 export function clusterFromInventory(
   inventory: Inventory,
-  source: YamlSource,
+  source: InventorySource,
   file: string,
   options: ClusterModelOptions,
   defaults: DefaultRoleScope = 'all',
@@ -68,6 +69,8 @@ export function clusterFromInventory(
   const cluster = {
     name: inventory.cluster,
     file,
+    ...(source.files.included.length > 0 && { includes: source.files.selection }),
+    ...(inventory.envFile !== undefined && { envFile: { path: resolvePath(inventory.envFile), variables: null } }),
     hosts,
     clients: inventory.clients ?? null,
     software,
@@ -89,9 +92,20 @@ export function clusterFromInventory(
     ...buildFeatureSettings(inventory, { source, hosts, resolvePath }),
     streaming,
     thresholds: inventory.verify ?? {},
-    hooks: { beforeHost: inventory.hooks?.beforeHost ?? [], afterHost: inventory.hooks?.afterHost ?? [] },
+    hooks: buildHooks(context),
   };
   return { ...cluster, topics: buildTopicList(context, cluster, generation) };
+}
+
+function buildHooks({ inventory: { hooks }, source, file }: BuildContext): RollingRestartHooks {
+  const included = (['beforeHost', 'afterHost'] as const)
+    .map((name) => [name, source.locate(['hooks', name]).file] as const)
+    .filter(([name, own]) => hooks?.[name] !== undefined && own !== file);
+  return {
+    beforeHost: hooks?.beforeHost ?? [],
+    afterHost: hooks?.afterHost ?? [],
+    ...(included.length > 0 && { declaredIn: Object.fromEntries(included) }),
+  };
 }
 
 function buildHost(host: HostEntryObject, i: number, roles: readonly ComponentName[], context: BuildContext): Host {
@@ -208,19 +222,11 @@ const buildArchiveSource = ({ bundle, sha256, sha512 }: ArchiveKeys, file: strin
 });
 
 const resolveBundlePath = (bundle: string, file: string, home: string): string =>
-  bundle === 'auto' || /^https?:/i.test(bundle) ? bundle : resolveLocalPath(bundle, file, home);
-
-/** A relative path starts at the inventory's directory. */
-function resolveLocalPath(text: string, file: string, home: string): string {
-  const path = expandTilde(text, home);
-  return isAbsolute(path) ? path : join(dirname(file), path);
-}
+  isArchivePath(bundle) ? resolveLocalPath(bundle, file, home) : bundle;
 
 /** `~` cannot be expanded for a remote host, so it is left in place and the rules reject it. */
 const resolveHostPath = (path: string, operatorHome: string | null): string =>
   (operatorHome === null ? path : expandTilde(path, operatorHome)).replace(/(?<=.)\/+$/, '');
-
-const expandTilde = (path: string, home: string): string => (path.startsWith('~/') ? join(home, path.slice(2)) : path);
 
 type Defined<T> = { [K in keyof T]?: Exclude<T[K], undefined> };
 

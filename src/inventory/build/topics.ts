@@ -7,7 +7,7 @@ import type { ComponentSpec } from '../../model/component.js';
 import { INVENTORY_DEFAULTS } from './defaults.js';
 import { topLevelBrokerConfig } from '../text/accessors.js';
 import type { Inventory, InventoryTopicEntry } from '../schema/schema.js';
-import type { YamlSource } from '../text/source.js';
+import type { InventorySource } from '../include/source.js';
 import { featureTopicsOf } from '../../registry/inventory.js';
 import { formatConfigValues, withPlainNumbers } from '../text/config-values.js';
 
@@ -15,7 +15,7 @@ type Config = Topic['config'];
 
 interface InventoryInput {
   readonly inventory: Inventory;
-  readonly source: YamlSource;
+  readonly source: InventorySource;
   readonly specs: readonly ComponentSpec[];
 }
 

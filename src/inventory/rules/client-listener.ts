@@ -2,7 +2,7 @@
 import { formatList } from '../../util/text.js';
 import { advertisedClientEndpoints, kafkaGenerationOf } from '../../kafka/index.js';
 import { formatKeyPath, type KeyPath } from '../text/path.js';
-import { hostEntryLabel, type InventoryRuleContext } from './context.js';
+import { type InventoryRuleContext } from './context.js';
 
 export function checkClientListeners(context: InventoryRuleContext): void {
   const { cluster, problems, source } = context;
@@ -30,7 +30,7 @@ function checkAdvertised({ cluster, problems, source }: InventoryRuleContext): v
       const first = seen.get(endpoint.toLowerCase());
       seen.set(endpoint.toLowerCase(), first ?? i);
       if (first === undefined || (host.advertise ?? cluster.hosts[first]?.advertise) === undefined) continue;
-      const message = `${endpoint} is already advertised by ${hostEntryLabel(first)}`;
+      const message = `${endpoint} is already advertised by ${problems.label('hosts', first)}`;
       problems.error(
         source.has(path) ? path : ['hosts', first, 'advertise'],
         message,
@@ -61,7 +61,7 @@ function checkTls({ cluster, problems, source }: InventoryRuleContext, paths: re
     reported.add(formatKeyPath(path));
     problems.error(
       path,
-      `lacks ${formatList(missing)} for ${hostEntryLabel(i)}`,
+      `lacks ${formatList(missing)} for ${problems.label('hosts', i)}`,
       'Set certificate, key and ca, at the top level or on the host.',
     );
   }

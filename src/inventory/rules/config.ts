@@ -8,7 +8,7 @@ import { formatYamlKey, type KeyPath } from '../text/path.js';
 import type { InventoryProblemCollector } from '../text/problems.js';
 import { locateInventorySections } from '../text/accessors.js';
 import type { InventorySection } from '../schema/schema.js';
-import type { YamlSource } from '../text/source.js';
+import type { InventorySource } from '../include/source.js';
 import type { InventoryRuleContext } from './context.js';
 import { validateConfigValue } from './values.js';
 import { formatConfigValue } from '../text/config-values.js';
@@ -40,7 +40,7 @@ interface ConfigKeyRules {
 export function checkConfigMapping(
   config: InventorySection['config'],
   path: KeyPath,
-  source: YamlSource,
+  source: InventorySource,
   problems: InventoryProblemCollector,
   rules: ConfigKeyRules,
 ): void {

@@ -16,5 +16,3 @@ export function inventoryPathOf({ source }: InventoryRuleContext, i: number, pat
 
 /** Whether a result of `inventoryPathOf` points to an explicit value. For a default, the result is just `hosts[i]`. */
 export const isSetInInventory = (origin: KeyPath): boolean => origin.length > 2;
-
-export const hostEntryLabel = (i: number): string => `hosts[${i}]`;

@@ -2,7 +2,7 @@
 import type { Host } from '../../model/cluster.js';
 import { validateHostPath, quoteForMessage } from '../schema/fields.js';
 import type { KeyPath } from '../text/path.js';
-import { hostEntryLabel, isSetInInventory, inventoryPathOf, type InventoryRuleContext } from './context.js';
+import { isSetInInventory, inventoryPathOf, type InventoryRuleContext } from './context.js';
 
 interface Directory {
   readonly path: string;
@@ -47,7 +47,7 @@ function checkHome(context: InventoryRuleContext, host: Host, i: number, homes: 
   homes.set(place, first ?? i);
   if (first === undefined) return true;
   const hint = 'Give each host on a shared machine its own directory with paths: { home: /DIRECTORY }.';
-  context.problems.error(origin, `has the same machine and home directory as ${hostEntryLabel(first)}`, hint);
+  context.problems.error(origin, `has the same machine and home directory as ${context.problems.label('hosts', first)}`, hint);
   return false;
 }
 

@@ -74,7 +74,8 @@ function checkUsers(context: InventoryRuleContext): void {
     if (name === 'ANONYMOUS')
       problems.error(['users', i, 'name'], "is Kafka's reserved name for unauthenticated clients", 'Choose another name.');
     const first = users.findIndex((other) => other.name === name);
-    if (first < i) problems.error(['users', i, 'name'], `duplicates the name of users[${first}]`, 'Merge the two entries into one.');
+    if (first < i)
+      problems.error(['users', i, 'name'], `duplicates the name of ${problems.label('users', first)}`, 'Merge the two entries into one.');
     for (const [key, names] of Object.entries({ read, write, 'describe.topics': describedTopics }))
       for (const [j, topic] of names.entries())
         if (!topic.endsWith('*') && !isKnown(topic))

@@ -5,7 +5,7 @@ import { declaredNodeIdOf, normalizeHostEntry, inventorySectionOf } from '../tex
 import type { ComponentName } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { inventorySectionSpecs } from '../sections.js';
-import { hostEntryLabel, isSetInInventory, inventoryPathOf, type InventoryRuleContext } from './context.js';
+import { isSetInInventory, inventoryPathOf, type InventoryRuleContext } from './context.js';
 import { checkMetricsPorts } from './metrics.js';
 import { checkSshSettings } from './ssh.js';
 
@@ -67,8 +67,8 @@ export function checkDuplicateHosts(context: Pick<InventoryRuleContext, 'cluster
     const entry = inventory.hosts[i];
     const path = typeof entry === 'string' ? ['hosts', i] : ['hosts', i, entry?.name === undefined ? 'address' : 'name'];
     const sameAddress = cluster.hosts[first]?.address.toLowerCase() === host.address.toLowerCase();
-    if (sameAddress) problems.error(path, `duplicates ${hostEntryLabel(first)}`, 'List each host only once.');
-    else problems.error(path, `duplicates the name of ${hostEntryLabel(first)}`, 'Give each host a unique name.');
+    if (sameAddress) problems.error(path, `duplicates ${problems.label('hosts', first)}`, 'List each host only once.');
+    else problems.error(path, `duplicates the name of ${problems.label('hosts', first)}`, 'Give each host a unique name.');
   }
   return uniqueHosts;
 }
@@ -80,7 +80,7 @@ function checkIds({ inventory, specs, problems, uniqueHosts }: InventoryRuleCont
       const id = declaredNodeIdOf(normalizeHostEntry(inventory.hosts[i] ?? ''), spec);
       const first = id === undefined ? undefined : seen.get(id);
       if (first !== undefined && spec.id !== null) {
-        const message = `${String(id)} is already the ${spec.id.key} of ${hostEntryLabel(first)}`;
+        const message = `${String(id)} is already the ${spec.id.key} of ${problems.label('hosts', first)}`;
         problems.error(['hosts', i, spec.id.key], message, 'Give each host a unique id.');
       } else if (id !== undefined) seen.set(id, i);
     }
@@ -118,7 +118,7 @@ function reportPortConflict(context: InventoryRuleContext, port: number, first: 
     context.specs.find((spec) => spec.name === binding.component)?.section.key ?? binding.component;
   const origin = (binding: PortBinding) => inventoryPathOf(context, current.i, [sectionKey(binding), 'ports', binding.name]);
   if (first.i !== current.i) {
-    const message = `has the same address as ${hostEntryLabel(first.i)}, and both listen on port ${port}`;
+    const message = `has the same address as ${context.problems.label('hosts', first.i)}, and both listen on port ${port}`;
     context.problems.error(origin(current), message, 'Give this host a different address or different ports.');
     return;
   }

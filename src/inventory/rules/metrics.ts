@@ -3,7 +3,7 @@ import { metricsPortOf, type MetricsPort } from '../../model/queries/metrics.js'
 import type { Host } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { sparkAppPortRange } from '../../registry/streaming.js';
-import { hostEntryLabel, type InventoryRuleContext } from './context.js';
+import { type InventoryRuleContext } from './context.js';
 
 interface ServicePlacement {
   readonly i: number;
@@ -25,7 +25,7 @@ export function checkMetricsPorts(context: InventoryRuleContext): void {
     const sameAddress = services.filter(({ host }) => host.address.toLowerCase() === service.host.address.toLowerCase());
     const twin = sameAddress.find(({ i, spec }) => spec === service.spec && i !== service.i);
     if (twin !== undefined) {
-      const message = `needs one address per host, but ${hostEntryLabel(service.i)} and ${hostEntryLabel(twin.i)} share one`;
+      const message = `needs one address per host, but ${problems.label('hosts', service.i)} and ${problems.label('hosts', twin.i)} share one`;
       const hint = 'Give each host its own address, such as 127.0.0.1 and 127.0.0.2 with connection: local, or remove this key.';
       problems.error(['metrics'], message, hint);
       return;
@@ -41,7 +41,7 @@ export function checkMetricsPorts(context: InventoryRuleContext): void {
 function conflictingUses(
   exporter: Exporter,
   { i, host, spec }: ServicePlacement,
-  { cluster, source }: InventoryRuleContext,
+  { cluster, source, problems }: InventoryRuleContext,
 ): readonly string[] {
   const { port, key } = exporter;
   const names = Object.entries(host.settings[spec.name]?.ports ?? {}).flatMap(([name, other]) => (other === port ? [name] : []));
@@ -49,7 +49,7 @@ function conflictingUses(
   const other = metricsPortOf(cluster, spec);
   if (other?.port === port && source.has(['metrics', key]) && (key > other.key || !source.has(['metrics', other.key])))
     names.push('metrics');
-  const uses = names.map((name) => `as the ${name} port of ${spec.name} on ${hostEntryLabel(i)}`);
+  const uses = names.map((name) => `as the ${name} port of ${spec.name} on ${problems.label('hosts', i)}`);
   if (spec.tier !== 'streaming') return uses;
   const [first, last] = sparkAppPortRange(cluster);
   return port >= first && port <= last ? [...uses, `by Spark applications (ports ${first} to ${last})`] : uses;

@@ -38,7 +38,7 @@ function checkTopicNames({ inventory, problems }: InventoryRuleContext): void {
     const metric = name.replaceAll('.', '_');
     const first = seen.get(metric);
     if (first === undefined) seen.set(metric, { name, i });
-    else if (first.name === name) problems.error(path, `duplicates topics[${first.i}]`, 'List each topic only once.');
+    else if (first.name === name) problems.error(path, `duplicates ${problems.label('topics', first.i)}`, 'List each topic only once.');
     // Kafka replaces "." with "_" in metric names, so the metrics of the two topics would collide.
     else problems.warning(path, `differs from ${first.name} only in "." and "_"`, 'Their metric names would collide. Choose another name.');
   }

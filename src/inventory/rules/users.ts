@@ -14,7 +14,12 @@ export function checkCredentials({ inventory, cluster, problems }: InventoryRule
       problems.error(['users', i, 'certificateRevision'], 'applies only to certificate: true', 'Remove this key.');
     if ((typeof user.certificate !== 'string' && first !== 'oauth') || first === undefined || second !== undefined) continue;
     const [path, same] = [['users', i, first], principals.indexOf(principals[i] ?? '')];
-    if (same < i) problems.error(path, `duplicates the subject of users[${same}]`, 'Kafka cannot tell them apart. Merge the two entries.');
+    if (same < i)
+      problems.error(
+        path,
+        `duplicates the subject of ${problems.label('users', same)}`,
+        'Kafka cannot tell them apart. Merge the two entries.',
+      );
     else if (first === 'oauth' && cluster.oauth === undefined)
       problems.error(path, 'needs an identity provider', 'Add "oauth: { issuer: URL, audience: NAME }" at the top level.');
     else if (first === 'certificate' && cluster.clientCa === undefined)

@@ -18,6 +18,13 @@ export function inventoryJsonSchema(specs: readonly ComponentSpec[]): JsonSchema
   return schema;
 }
 
+/** An editor sees one file at a time, and another file may have any key except the name of a list entry. */
+export const editorSchemaText = (specs: readonly ComponentSpec[]): string =>
+  `${JSON.stringify(inventoryJsonSchema(specs), withOnlyNameRequired, 2)}\n`;
+
+const withOnlyNameRequired = (key: string, value: unknown): unknown =>
+  key !== 'required' || !Array.isArray(value) ? value : value.includes('name') ? ['name'] : undefined;
+
 export function validKeysAt(schema: JsonSchema, path: readonly PropertyKey[]): readonly string[] {
   let level: readonly JsonSchema[] = [schema];
   for (const part of path) {

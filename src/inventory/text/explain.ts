@@ -6,7 +6,7 @@ import { validateEnvVarName, validateHeap, quoteForMessage, type FieldValidation
 import { validKeysAt, type JsonSchema } from '../schema/json-schema.js';
 import { formatYamlKey, valueAtKeyPath, type KeyPath } from './path.js';
 import type { InventoryProblemCollector } from './problems.js';
-import type { YamlSource } from './source.js';
+import type { InventorySource } from '../include/source.js';
 
 export type SchemaIssue = z.core.$ZodIssue;
 
@@ -19,7 +19,7 @@ export function flattenUnionIssue(issue: SchemaIssue): readonly SchemaIssue[] {
 }
 
 interface IssueContext {
-  readonly source: YamlSource;
+  readonly source: InventorySource;
   readonly problems: InventoryProblemCollector;
   readonly specs: readonly ComponentSpec[];
   /** Returns the JSON Schema. Lazy, because building it costs more than validation and only unknown keys need it. */
@@ -72,7 +72,7 @@ function typeNameOf(value: unknown): string {
   return TYPE_NAMES[typeof value] ?? 'another type';
 }
 
-function describeIssue(issue: SchemaIssue, value: unknown, source: YamlSource): FieldValidationError {
+function describeIssue(issue: SchemaIssue, value: unknown, source: InventorySource): FieldValidationError {
   if (value === undefined && issue.path.length > 0) return { message: 'is required', hint: missingKeyHint(issue.path) };
   if (value === null) return { message: 'has no value', hint: 'Set a value, or remove this line.' };
   const validatorFault = issue.code === 'custom' ? undefined : NEVER_A_NUMBER[String(issue.path.at(-1))]?.('');

@@ -28,6 +28,8 @@ export class YamlSource {
   readonly faults: readonly YamlSyntaxProblem[];
   /** The parsed values; undefined if the text is not valid YAML. */
   readonly value: unknown;
+  /** Whether it has at most comments. That is a fault only in the top file. */
+  readonly isEmpty: boolean;
   private readonly lines = new LineCounter();
   private readonly root: ParsedNode | null = null;
   private readonly targets: ReadonlyMap<unknown, ParsedNode> = new Map();
@@ -40,6 +42,7 @@ export class YamlSource {
     const { text: normalized, faults: lookalikeFaults } = replaceUnicodeLookalikes(inner);
     const { document, faults: syntaxFaults } = parseYaml(normalized, this.lines);
     faults.push(...fenceFaults, ...lookalikeFaults, ...syntaxFaults);
+    this.isEmpty = normalized.split('\n').every((line) => /^(?:#|(?:---)?$)/.test(line.trim()));
     if (!document) return;
     const plain = yamlToPlainValues(document.contents);
     faults.push(...plain.faults);

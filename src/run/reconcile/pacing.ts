@@ -4,7 +4,6 @@ import { quoteShellArg } from '../../errors/shell-quote.js';
 import type { RollingRestartPacer } from '../../apply/pacing.js';
 import { runLocalHook } from '../../hosts/local-hook.js';
 import type { Action } from '../../model/plan/action.js';
-import type { RollingRestartHooks } from '../../model/cluster.js';
 import { secretEnvVarNames } from '../secrets.js';
 import type { Run } from '../run.js';
 
@@ -16,6 +15,8 @@ export interface RollingRestartOptions {
   readonly shouldStop?: () => boolean;
 }
 
+type HookName = 'beforeHost' | 'afterHost';
+
 const HOOK_TIMEOUT_MS = 600_000;
 
 const isPaced = ({ kind }: Action): boolean => kind === 'service-restart' || kind === 'exec';
@@ -25,7 +26,7 @@ export function createRollingRestartPacer(
   { pause = false, step = false, shouldStop }: RollingRestartOptions,
 ): RollingRestartPacer {
   let restarted = 0;
-  const directory = dirname(cluster.file);
+  const directoryOf = (name: HookName): string => dirname(cluster.hooks.declaredIn?.[name] ?? cluster.file);
   const variables = ({ host, component }: Action): Readonly<Record<string, string>> => ({
     FAMS_OPS_HOST: host,
     FAMS_OPS_ADDRESS: cluster.hosts.find((candidate) => candidate.name === host)?.address ?? host,
@@ -33,13 +34,20 @@ export function createRollingRestartPacer(
     FAMS_OPS_COMMAND: command,
     FAMS_OPS_CLUSTER: cluster.name,
   });
-  const hook = async (name: keyof RollingRestartHooks, action: Action, signal?: AbortSignal): Promise<void> => {
+  const hook = async (name: HookName, action: Action, signal?: AbortSignal): Promise<void> => {
     const argv = cluster.hooks[name];
     if (argv.length === 0) return;
     const secrets = secretEnvVarNames(cluster);
     const inherited = Object.fromEntries(Object.entries(options.env).filter(([key]) => !secrets.includes(key)));
     const env = { ...inherited, ...variables(action) };
-    await runLocalHook({ purpose: `hooks.${name}`, argv, directory, env, deadlineMs: HOOK_TIMEOUT_MS, ...(signal && { signal }) });
+    await runLocalHook({
+      purpose: `hooks.${name}`,
+      argv,
+      directory: directoryOf(name),
+      env,
+      deadlineMs: HOOK_TIMEOUT_MS,
+      ...(signal && { signal }),
+    });
   };
   return {
     before: async (action) => {
@@ -60,7 +68,7 @@ export function createRollingRestartPacer(
       if (!isPaced(action) || hookCommand === '') return error;
       const assignments = Object.entries(variables(action)).map(([name, value]) => `${name}=${quoteShellArg(value)}`);
       return error.withTodo(
-        `hooks.afterHost did not run for ${action.host}. Once ${action.component} is back up, run: cd ${quoteShellArg(directory)} && ${assignments.join(' ')} ${hookCommand}`,
+        `hooks.afterHost did not run for ${action.host}. Once ${action.component} is back up, run: cd ${quoteShellArg(directoryOf('afterHost'))} && ${assignments.join(' ')} ${hookCommand}`,
       );
     },
   };

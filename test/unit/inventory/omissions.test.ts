@@ -1,6 +1,8 @@
 // An inventory is invalid because it has lost one line.
 import { expect, it } from 'vitest';
 import type { AppError } from '../../../src/errors/app-error.js';
+import { singleFile } from '../../../src/inventory/include/files.js';
+import { mergeFiles } from '../../../src/inventory/include/merge.js';
 import { findOmission } from '../../../src/inventory/parse.js';
 import type { FactsByHost } from '../../../src/model/facts.js';
 import { componentSpecs } from '../../../src/registry/specs.js';
@@ -13,7 +15,7 @@ const KAFKA_08 = `cluster: fams\nhosts:\n${HOSTS.map((host) => `  - ${host}\n`).
 const KAFKA_4 = `${KAFKA_08}kafka:\n  version: 4.2.0\nusers: [{ name: shop }]\n`;
 
 const without = (text: string, line: string): string => text.replace(new RegExp(`.*${line}.*\n`), '');
-const omissionOf = (text: string) => findOmission(text, 'i.yaml', { home: HOME, specs: componentSpecs });
+const omissionOf = (text: string) => findOmission(mergeFiles(singleFile(text, 'i.yaml')), { home: HOME, specs: componentSpecs });
 const running = (kafka: string): FactsByHost => provisioned(clusterFor({ hosts: HOSTS, kafka }));
 
 function errorOf(text: string, facts: FactsByHost): AppError {

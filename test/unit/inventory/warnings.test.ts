@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatWarning } from '../../../src/inventory/load.js';
+import { formatWarnings } from '../../../src/inventory/load.js';
 import { parse, problemsOf } from './read.js';
 
 const MINIMAL = 'cluster: fams\nhosts: [192.168.1.1, 192.168.1.2, 192.168.1.3]\n';
@@ -18,7 +18,5 @@ it('counts a mirrored topic as declared', () => {
 });
 
 it('names the key of a warning', () => {
-  expect(parse(withUndeclared(1)).warnings.map(formatWarning)).toContain(
-    'users[0].read[0] (line 5): refers to a topic that is not declared',
-  );
+  expect(formatWarnings(parse(withUndeclared(1)))).toContain('users[0].read[0] (line 5): refers to a topic that is not declared');
 });

@@ -1,6 +1,6 @@
 // The output of a run without changes does not grow with the number of topics and users.
 import { expect, it } from 'vitest';
-import { formatWarning } from '../../../src/inventory/load.js';
+import { formatWarnings } from '../../../src/inventory/load.js';
 import { abridgeWarnings } from '../../../src/model/plan/consequence.js';
 import { summarizeSimilarNotes } from '../../../src/model/plan/similar-notes.js';
 import { healthVerdictOf } from '../../../src/verify/verdict.js';
@@ -13,7 +13,7 @@ const many = <T>(count: number, make: (i: number) => T): readonly T[] => Array.f
 const topics = many(300, (i) => `  - { name: t${i}, config: { min.insync.replicas: 2 }, replicationFactor: 2 }\n`).join('');
 const users = many(100, (i) => `  - { name: u${i}, read: [x${i}], write: [y${i}] }\n`).join('');
 const INVENTORY = `cluster: fams\nhosts: [a, b, c]\nkafka: { version: 4.4.0 }\nstreaming: false\ntopics:\n${topics}users:\n${users}`;
-const WARNINGS = parse(INVENTORY).warnings.map(formatWarning);
+const WARNINGS = formatWarnings(parse(INVENTORY));
 
 it('keeps every warning of the inventory, and prints one line for each sort', () => {
   expect(WARNINGS).toHaveLength(500);

@@ -2,6 +2,7 @@
 import { basename } from 'node:path';
 import type { TextPosition, Cluster } from '../../../model/cluster.js';
 import type { ConnectSection } from './schema.js';
+import { pathKeys, type MergeKeys } from '../../../inventory/include/keys.js';
 import type { KeyPath } from '../../../inventory/text/path.js';
 import { DEFAULT_CONNECT_VERSION, CONNECT } from '../model/names.js';
 import { packagingOf } from '../model/plugins/registry.js';
@@ -14,6 +15,23 @@ type SourceEntry = string | { readonly source: string; readonly sha256?: string 
 
 const MAVEN_COORDINATES = /^\w[\w.-]*(:\w[\w.-]*){2,4}$/;
 
+const sourceKindOf = (source: string): PluginSource['kind'] =>
+  /^https?:/i.test(source) ? 'url' : MAVEN_COORDINATES.test(source) ? 'maven' : 'path';
+
+export const CONNECT_MERGE_KEYS: MergeKeys = {
+  namedLists: {
+    'connect.connectors': {},
+    'connect.plugins': { shorthand: 'source', defaultName: (location) => pluginNameOf({ kind: sourceKindOf(location), location }) },
+  },
+  localPaths: {
+    ...pathKeys(['connect.connectors.*.secretFiles.*']),
+    ...pathKeys(
+      ['connect.plugins.*', 'connect.plugins.*.extra.*'].flatMap((key) => [key, `${key}.source`]),
+      (source) => sourceKindOf(source) === 'path',
+    ),
+  },
+};
+
 export const connectSettingsOf = (
   inventory: { readonly connect?: ConnectSection },
   context: FeatureBuildContext,
@@ -21,10 +39,10 @@ export const connectSettingsOf = (
   context.hosts.some(({ roles }) => roles.includes(CONNECT)) ? { connect: buildConnect(inventory.connect ?? {}, context) } : {};
 
 function buildConnect(section: ConnectSection, { source: yaml, hosts, resolvePath }: FeatureBuildContext): ConnectSettings {
-  const positionOf = (...path: KeyPath): TextPosition => yaml.position(yaml.offsetOf(['connect', ...path]));
+  const positionOf = (...path: KeyPath): TextPosition => yaml.position(['connect', ...path]);
   const sourceOf = (entry: SourceEntry): PluginSource => {
     const { source, sha256 } = typeof entry === 'string' ? { source: entry, sha256: undefined } : entry;
-    const kind = /^https?:/i.test(source) ? 'url' : MAVEN_COORDINATES.test(source) ? 'maven' : 'path';
+    const kind = sourceKindOf(source);
     const [group = '', artifact = ''] = source.split(':');
     const packaging = kind === 'maven' ? packagingOf(group, artifact) : undefined;
     const location = kind === 'path' ? resolvePath(source) : source;
@@ -61,7 +79,7 @@ function buildConnect(section: ConnectSection, { source: yaml, hosts, resolvePat
 }
 
 /** Without the version, so that a new version replaces the old one. */
-function pluginNameOf({ kind, location }: PluginSource): string {
+function pluginNameOf({ kind, location }: Pick<PluginSource, 'kind' | 'location'>): string {
   const file = kind === 'maven' ? (location.split(':')[1] ?? '') : basename(kind === 'url' ? location.replace(/[?#].*/, '') : location);
   const name = file.replace(/[-_]v?\d+\.\d.*$|\.(jar|zip|tgz|tar|tar\.gz)$/i, '').toLowerCase();
   return (

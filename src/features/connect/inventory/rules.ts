@@ -24,7 +24,12 @@ export function checkConnect(context: FeatureRuleContext): void {
   for (const [i, connector] of connectors.entries()) {
     const path = [CONNECT, 'connectors', i];
     const first = connectors.findIndex(({ name }) => name === connector.name);
-    if (first < i) problems.error([...path, 'name'], `duplicates the name of connectors[${first}]`, 'Give each connector a unique name.');
+    if (first < i)
+      problems.error(
+        [...path, 'name'],
+        `duplicates the name of ${problems.label('connect', 'connectors', first).replace(/^connect\./, '')}`,
+        'Give each connector a unique name.',
+      );
     checkConfig(connector, path, context);
     checkKafkaClients(connector, path, context);
     checkOwnTopics(connector, path, context);

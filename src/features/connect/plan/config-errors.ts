@@ -85,7 +85,7 @@ export function validationError(
   const [first] = problems;
   if (first === undefined) return null;
   return new AppError('INVENTORY_INVALID', `The worker rejects the config of connector ${name}, so it was not applied.`, {
-    where: { file, line: first.line, column: first.column },
+    where: { file: first.file, line: first.line, column: first.column },
     todo: ['Correct the config or the secret, or the system that the connector connects to. Then run the same command again.'],
     problems,
   });

@@ -7,7 +7,7 @@ import { serverProperties } from '../../../../src/kafka/zk/config/properties.js'
 import { componentSpecOf, componentSpecs, componentSpecsFor } from '../../../../src/registry/specs.js';
 import { kafkaGenerations } from '../../../../src/kafka/generations.js';
 import { zookeeperConfigKeys } from '../../../../src/kafka/zk/zookeeper/keys.js';
-import { inventoryJsonSchema, validKeysAt } from '../../../../src/inventory/schema/json-schema.js';
+import { editorSchemaText, inventoryJsonSchema, validKeysAt } from '../../../../src/inventory/schema/json-schema.js';
 import { validateConfigValue } from '../../../../src/inventory/rules/values.js';
 import type { Instance } from '../../../../src/model/component.js';
 import { parse } from '../read.js';
@@ -16,7 +16,7 @@ const root = (path: string): string => fileURLToPath(new URL(`../../../../${path
 
 describe('generated files are up to date ("npm run schema" writes them)', () => {
   it('inventory/schema.json', () => {
-    expect(readFileSync(root('inventory/schema.json'), 'utf8')).toBe(`${JSON.stringify(inventoryJsonSchema(componentSpecs), null, 2)}\n`);
+    expect(readFileSync(root('inventory/schema.json'), 'utf8')).toBe(editorSchemaText(componentSpecs));
   });
 
   it('docs/inventory.md and docs/kafka-configs.md', async () => {

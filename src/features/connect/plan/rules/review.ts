@@ -1,5 +1,6 @@
 // Applies every rule to the connectors of the inventory.
 import { AppError, type InventoryProblem } from '../../../../errors/app-error.js';
+import { formatProblem } from '../../../../inventory/text/problems.js';
 import { pluralize } from '../../../../util/text.js';
 import { sharedResources } from './claims.js';
 import { clientsWithoutTls, replacedConnections, secretsUnderConfig, unknownProviders, latestOffsetReset } from './config.js';
@@ -27,17 +28,17 @@ export interface ConnectorReview {
 }
 
 export function reviewConnectors(inputs: RuleInputs): ConnectorReview {
-  const { file, connect } = inputs.cluster;
+  const { file: topFile, connect } = inputs.cluster;
   const all = (connect?.connectors ?? []).flatMap((connector) =>
     RULES.flatMap((rule) => rule(connector, inputs)).map(({ key, ...problem }) => ({
-      file,
+      file: topFile,
       ...(connector.positions[key] ?? connector.position),
       path: `connector ${connector.name}: ${key}`,
       ...problem,
     })),
   );
   const problems: readonly InventoryProblem[] = all.filter(({ severity }) => severity === 'error');
-  const refusalAt = ({ line, column }: InventoryProblem): AppError =>
+  const refusalAt = ({ file, line, column }: InventoryProblem): AppError =>
     new AppError('INVENTORY_INVALID', `The connectors in the inventory have ${pluralize(problems.length, 'problem')}.`, {
       where: { file, line, column },
       todo: ['Fix the problems above, then run the command again.'],
@@ -45,8 +46,8 @@ export function reviewConnectors(inputs: RuleInputs): ConnectorReview {
     });
   return {
     refusals: problems.slice(0, 1).map(refusalAt),
-    notes: all.flatMap(({ severity, path, line, message, hint }) =>
-      severity === 'warning' ? [`warning: ${path} (line ${line}): ${message}. ${hint}`] : [],
+    notes: all.flatMap((problem) =>
+      problem.severity === 'warning' ? [`warning: ${formatProblem(problem, topFile)}. ${problem.hint}`] : [],
     ),
   };
 }
