@@ -598,7 +598,7 @@ export const RESULTS = {
       assumed: ['192.168.1.1: zookeeper 1'],
     },
     notes:
-      '`path` is the path on the host; the local copy is under `OUTPUT/HOST`. `assumed` lists the ids that were assumed because no host was contacted.',
+      '`path` is the path on the host; the local copy is under `OUTPUT/HOST`. `assumed` lists the ids that were assumed because no host was contacted. With `--merged`, the result is `{ inventory }`, the YAML text.',
   },
   rebalance: {
     example: REASSIGNMENT_RESULT,

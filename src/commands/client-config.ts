@@ -1,7 +1,7 @@
 import * as Flags from '@oclif/core/flags';
 import { AppError } from '../errors/app-error.js';
 import type { ClientConfigOutput } from '../flows/client-config.js';
-import { CLIENT_FORMATS } from '../flows/client-config/formats.js';
+import { CLIENT_FORMATS, isJsonFormat } from '../flows/client-config/formats.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { clientConfigText } from '../views/client-config.js';
 import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
@@ -13,6 +13,7 @@ export default class ClientConfig extends BaseCommand<typeof ClientConfig, Clien
   static override examples = [
     example('', 'Print the properties for producers and consumers'),
     example('--user shop --format python', 'Write a Python client config with credentials for user "shop" (Kafka 4)'),
+    example('--user shop --format librdkafka', 'Write the file for FAMS_OPS_KAFKA_CONFIG, to run a consumer on this machine'),
     example('--user etl --format spark', 'Write the file for FAMS_OPS_KAFKA_OPTIONS, to run a Spark script on this machine'),
   ];
   static override flags = {
@@ -20,7 +21,7 @@ export default class ClientConfig extends BaseCommand<typeof ClientConfig, Clien
     format: Flags.string({
       options: [...CLIENT_FORMATS],
       helpValue: CLIENT_FORMATS.join('|'),
-      summary: 'Client to write the configuration for. Requires --user, except for spark on an open cluster. Default: java.',
+      summary: 'Client to write the configuration for. Requires --user, except for librdkafka and spark on an open cluster. Default: java.',
     }),
     output: Flags.string({
       char: 'o',
@@ -39,7 +40,7 @@ export default class ClientConfig extends BaseCommand<typeof ClientConfig, Clien
     const { clientConfig } = await import('../flows/client-config.js');
     const { user = null, output = null, 'new-password': newPassword } = flags;
     const format = CLIENT_FORMATS.find((name) => name === flags.format) ?? 'java';
-    if (user === null && format !== 'spark' && (flags.format !== undefined || output !== null))
+    if (user === null && !isJsonFormat(format) && (flags.format !== undefined || output !== null))
       throw new AppError('USAGE', `${flags.format === undefined ? '--output' : `--format ${format}`} requires --user.`, {
         todo: ['Add --user NAME, or omit the flag to print the settings that all clients share.'],
       });

@@ -23,13 +23,14 @@ import { createReadCache } from '../run/reads.js';
 import { requireHostsInInventory } from '../run/scope.js';
 import { declaredSoftwareVersions, type SoftwareBundleIds } from '../run/assumed.js';
 import { identifySoftwareBundles, prefetchJava } from '../run/software.js';
+import { envFileNotes } from '../run/secrets.js';
 
 export type CheckCommandResult = HealthVerdict & { readonly sentence: string };
 
 export async function check(options: FlowOptions): Promise<Outcome<CheckCommandResult>> {
   const { cluster, warnings } = await loadInventory(options.inventory, { limits: thresholdNamesByCheck(allChecks) });
   requireHostsInInventory(cluster, options.limit);
-  for (const text of formatWarnings({ cluster, warnings })) options.sink({ kind: 'note', text });
+  for (const text of [...formatWarnings({ cluster, warnings }), ...(await envFileNotes(cluster))]) options.sink({ kind: 'note', text });
   return withConnections(cluster, options, (connections) =>
     withProgressMessage(options.sink, 'Checking hosts', () => checkHosts(cluster, connections, options)),
   );

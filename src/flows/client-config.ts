@@ -4,14 +4,23 @@ import { bootstrapInfoOf, clientCaCertificates, deployedPki, missingCaWarnings, 
 import { AppError } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
 import type { Cluster } from '../model/cluster.js';
-import { plaintextPropertiesOf } from '../model/queries/plaintext-client.js';
-import { defaultClientConfigName, isGeneratedClientConfig, sparkOptionsText, type ClientFormat } from './client-config/formats.js';
+import { legacyLibrdkafkaPropertiesOf, plaintextPropertiesOf } from '../model/queries/plaintext-client.js';
+import {
+  defaultClientConfigName,
+  isGeneratedClientConfig,
+  isJsonFormat,
+  librdkafkaText,
+  sparkOptionsText,
+  type ClientFormat,
+  type JsonFormat,
+} from './client-config/formats.js';
 import { stagePrivateFiles } from './client-config/private-files.js';
 import { issueCredentials, type IssuedCredentials } from './client-config/credentials.js';
 import { connectToCluster, requireReachableHosts, SKIP_UNREACHABLE } from '../run/connections.js';
 import { withProgressMessage } from '../run/phase.js';
 import { observeCluster } from '../run/observe.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
+import { isObject, tryParseJson } from '../util/json.js';
 
 export interface ClientConfigResult extends BootstrapInfo {
   readonly topics: readonly { readonly name: string; readonly partitions: number; readonly replicationFactor: number }[];
@@ -22,8 +31,9 @@ export interface ClientConfigOutput extends ClientConfigResult {
   readonly authorities: string | null;
   /** The user whose credentials were issued and the files that hold them; null without --user. */
   readonly login: IssuedCredentials | null;
-  /** The absolute path of the file that --format spark wrote without --user. */
+  /** The absolute path of the file that was written without --user. */
   readonly file?: string;
+  readonly format?: JsonFormat;
 }
 
 export interface ClientConfigOptions extends FlowOptions {
@@ -37,9 +47,9 @@ export interface ClientConfigOptions extends FlowOptions {
 
 export async function clientConfig({ user, ...options }: ClientConfigOptions): Promise<Outcome<ClientConfigOutput>> {
   const { cluster } = await loadInventory(options.inventory);
-  if (user === null && options.format === 'spark') {
-    const file = await writeAnonymousSparkOptions(cluster, options.output);
-    return successOutcome(cluster.name, { ...clientConfigOf(cluster), authorities: null, login: null, file });
+  if (user === null && isJsonFormat(options.format)) {
+    const file = await writeAnonymousConfig(cluster, options.format, options.output);
+    return successOutcome(cluster.name, { ...clientConfigOf(cluster), authorities: null, login: null, file, format: options.format });
   }
   const login = user === null ? null : await issueCredentials({ ...options, user });
   const authorities = cluster.access === 'open' || login !== null ? null : await readCaCertificates(cluster, options);
@@ -47,15 +57,24 @@ export async function clientConfig({ user, ...options }: ClientConfigOptions): P
 }
 
 /** @returns the path @throws AppError USAGE if the cluster requires a user, OUTPUT_FAILED */
-async function writeAnonymousSparkOptions(cluster: Cluster, output: string | null): Promise<string> {
+async function writeAnonymousConfig(cluster: Cluster, format: JsonFormat, output: string | null): Promise<string> {
   if (cluster.access !== 'open')
-    throw new AppError('USAGE', 'This cluster authenticates its clients, so --format spark requires --user.', {
+    throw new AppError('USAGE', `This cluster authenticates its clients, so --format ${format} requires --user.`, {
       todo: ['Add --user NAME, with one of the "users" in the inventory.'],
     });
   const owner = { cluster: cluster.name, user: 'ANONYMOUS' };
-  const path = resolve(output ?? defaultClientConfigName('spark', cluster.name));
-  const text = sparkOptionsText(owner, Object.entries(plaintextPropertiesOf(bootstrapInfoOf(cluster))));
-  const staged = await stagePrivateFiles([{ path, text }], (existing) => isGeneratedClientConfig(existing, owner));
+  const path = resolve(output ?? defaultClientConfigName(format, cluster.name));
+  const bootstrap = bootstrapInfoOf(cluster);
+  const legacy = legacyLibrdkafkaPropertiesOf(cluster.software.kafka.version);
+  const text =
+    format === 'spark'
+      ? sparkOptionsText(owner, Object.entries(plaintextPropertiesOf(bootstrap)))
+      : librdkafkaText({ 'bootstrap.servers': bootstrap.brokers, ...(bootstrap.zookeeper !== null && legacy) });
+  // This librdkafka config has no place for a header, so it is known by its keys.
+  const hasOnlyOurKeys = (value: unknown): boolean =>
+    isObject(value) && 'bootstrap.servers' in value && Object.keys(value).every((key) => key === 'bootstrap.servers' || key in legacy);
+  const canReplace = (existing: string): boolean => isGeneratedClientConfig(existing, owner) || hasOnlyOurKeys(tryParseJson(existing));
+  const staged = await stagePrivateFiles([{ path, text }], canReplace);
   await staged.commit().finally(staged.discard);
   return path;
 }

@@ -6,12 +6,13 @@ import { groupBy } from '../util/collections.js';
 import { sha256 } from '../util/sha256.js';
 import { componentSpecOf } from '../registry/specs.js';
 import { AppError, errorReasonOf } from '../errors/app-error.js';
-import { loadInventory } from '../inventory/load.js';
+import { loadInventory, loadInventorySource } from '../inventory/load.js';
 import type { HostName } from '../model/cluster.js';
 import type { PlannedFile } from '../model/component.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
 import { requireHostsInInventory } from '../run/scope.js';
 import { resolveClusterFromInventory } from '../run/assumed.js';
+import { formatMergedInventory } from '../inventory/include/format.js';
 
 export interface RenderResult {
   readonly output: string;
@@ -24,6 +25,16 @@ interface RenderedFile {
   readonly host: HostName;
   readonly path: string;
   readonly sha256: string;
+}
+
+export interface MergedInventory {
+  /** YAML. */
+  readonly inventory: string;
+}
+
+export async function renderInventory({ inventory }: FlowOptions): Promise<Outcome<MergedInventory>> {
+  const { cluster } = await loadInventory(inventory);
+  return successOutcome(cluster.name, { inventory: formatMergedInventory(await loadInventorySource(inventory)) });
 }
 
 export async function render(options: FlowOptions & { readonly output: string }): Promise<Outcome<RenderResult>> {

@@ -1,10 +1,9 @@
 // replace: swaps in a new machine for a lost host. The broker keeps its id and re-replicates its data. A quorum member with an empty
 // disk is never allowed to become the leader of the metadata quorum.
-import { readFile } from 'node:fs/promises';
 import { kafkaGenerationOf } from '../kafka/index.js';
 import { AppError } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
-import { changeHostAddress } from '../inventory/text/change-address.js';
+import { editHostEntry } from './replace/edit-inventory.js';
 import type { Cluster, HostName } from '../model/cluster.js';
 import { rewriteFile } from '../util/replace-file.js';
 import { decideHostReplacement } from './replace/decision.js';
@@ -64,18 +63,20 @@ async function updateAddress(address: string, options: ReplaceOptions): Promise<
       todo: ['Use the address of a host that is not in the inventory yet.'],
     });
   const ids = await inheritedIds(cluster, host, options);
-  const text = changeHostAddress(await readFile(inventory, 'utf8'), { from: host, to: address, ids });
-  if (text === null)
+  const entry = await editHostEntry(inventory, cluster.hosts.indexOf(oldHost), { from: host, to: address, ids });
+  if (entry.edits === null)
     throw new AppError('USAGE', `Cannot update the inventory entry of ${host} automatically.`, {
-      where: { file: inventory },
+      where: { file: entry.file },
       todo: [`Set address: ${address} and ${JSON.stringify(ids).slice(1, -1)} in that entry, then run "fams-ops replace ${address}".`],
     });
   if (options.planOnly)
     throw new AppError('USAGE', '--plan does not edit the inventory, so the new address must already be in it.', {
       todo: [`Set address: ${address} for ${host}, then run "fams-ops replace ${address} --plan".`],
     });
-  await rewriteFile(inventory, text);
-  options.sink({ kind: 'note', text: `${inventory}: changed the address of ${host} to ${address}` });
+  for (const { file, text } of entry.edits) {
+    await rewriteFile(file, text);
+    options.sink({ kind: 'note', text: `${file}: changed the address of ${host} to ${address}` });
+  }
   // Unlike KRaft controllers, ZooKeeper cannot block the old machine's address, so warn the user to wipe that machine.
   if (!kafkaGenerationOf(cluster.software.kafka.version).supports.blockingHosts)
     options.sink({

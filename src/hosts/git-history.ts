@@ -1,7 +1,8 @@
 // Reads the committed versions of files from the local git.
 import { realpath, stat } from 'node:fs/promises';
-import { dirname, relative } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { execa, ExecaError } from 'execa';
+import { compileGlob, type FileSelection } from '../util/file-pattern.js';
 
 const GIT_TIMEOUT_MS = 20_000;
 /** A checkout that is this many edits ahead of the cluster counts as not having its inventory. */
@@ -13,9 +14,10 @@ export interface FileCommit {
   readonly id: string;
   /** Epoch milliseconds. */
   readonly committedAt: number;
-  /** Null if the commit lacks the file. */
-  readonly text: string | null;
-  readonly companionText: string | null;
+  /** The real path that the file had then. */
+  readonly path: string;
+  /** By real path: the file and its companions, as far as the commit has them. */
+  readonly texts: ReadonlyMap<string, string>;
 }
 
 export interface FileHistory {
@@ -52,11 +54,11 @@ export async function git(cwd: string, args: readonly string[], input = ''): Pro
 }
 
 /**
- * Follows renames of `path`. A commit that changes only `companion` counts too.
+ * Follows renames of `path`. A commit that changes only one of `companions`, which have real paths, counts too.
  * @returns null if the file is in no repository with commits, or if git is missing
  */
-export const readFileHistory = (path: string, companion?: string): Promise<FileHistory | GitFailure | null> =>
-  historyOf(path, companion).catch(failureOf);
+export const readFileHistory = (path: string, companions: FileSelection): Promise<FileHistory | GitFailure | null> =>
+  historyOf(path, companions).catch(failureOf);
 
 /** Git has the same exit code for all fatal errors, so only its text tells them apart. */
 export function failureOf(error: unknown): GitFailure | null {
@@ -68,17 +70,16 @@ export function failureOf(error: unknown): GitFailure | null {
   return failure === undefined || /^not a git repository|^ambiguous argument 'HEAD'/i.test(failure) ? null : { failure };
 }
 
-async function historyOf(path: string, companion: string | undefined): Promise<FileHistory> {
+async function historyOf(path: string, selection: FileSelection): Promise<FileHistory> {
   const file = await realpath(path);
   const query = ['rev-parse', '--show-toplevel', '--absolute-git-dir', '--is-shallow-repository', '--abbrev-ref', 'HEAD'];
   const [top = '', gitDir = '', shallow, branch = 'HEAD'] = String(await git(dirname(file), query)).split('\n');
   const name = relative(top, file);
-  const other = companion === undefined ? '..' : relative(top, await realpath(companion).catch(() => companion));
-  const companions = other.split('/')[0] === '..' ? [] : [other];
+  const companions = await namesOf(selection, top);
   const limit = `--max-count=${MAX_COMMITS}`;
   const followed = String(await git(top, ['log', '--follow', limit, '--name-only', '-z', '--format=', 'HEAD', '--', name]));
   const names = [...new Set([name, ...followed.split('\0').filter((one) => one !== '' && !one.includes('\n'))])];
-  const paths = [...names, ...companions];
+  const paths = [...new Set([...names, ...companions])];
   const list = async (...revisions: readonly string[]): Promise<readonly Pick<FileCommit, 'id' | 'committedAt'>[]> => {
     const output = await git(top, ['rev-list', '--timestamp', '--full-history', '--date-order', limit, ...revisions, '--', ...paths]);
     return [...String(output).matchAll(/(\d+) (\w+)/g)].map(([, seconds, id = '']) => ({ id, committedAt: Number(seconds) * 1000 }));
@@ -90,8 +91,9 @@ async function historyOf(path: string, companion: string | undefined): Promise<F
   const texts = parseBatchOutput(await git(top, ['cat-file', '--batch'], objects.join('')));
   const commits = listed.map(({ id, committedAt }, i): FileCommit => {
     const own = texts.slice(i * paths.length, (i + 1) * paths.length);
-    const text = own.slice(0, names.length).find((one) => one !== null) ?? null;
-    return { id: id.slice(0, ID_LENGTH), committedAt, text, companionText: own[names.length] ?? null };
+    const present = new Map(paths.flatMap((one, k) => (typeof own[k] === 'string' ? [[join(top, one), own[k]] as const] : [])));
+    const then = names.map((one) => join(top, one)).find((one) => present.has(one));
+    return { id: id.slice(0, ID_LENGTH), committedAt, path: then ?? file, texts: present };
   });
   const { ino, birthtimeMs } = await stat(gitDir);
   return {
@@ -102,6 +104,26 @@ async function historyOf(path: string, companion: string | undefined): Promise<F
     behind,
   };
 }
+
+/** A pattern also selects files that a commit has deleted, and those that only a remote branch has. */
+async function namesOf({ files, patterns }: FileSelection, top: string): Promise<readonly string[]> {
+  const names = files.map((path) => relative(top, path));
+  for (const { directory, glob } of patterns) {
+    const base = relative(top, directory);
+    if (isOutside(base)) continue;
+    const matcher = await compileGlob(glob);
+    const pathspecs = matcher.globSet.map((one) => `:(glob)${join(base.replace(/[*?[\\]/g, '\\$&'), one)}`);
+    const list = (...args: readonly string[]): Promise<Buffer> => git(top, ['--no-literal-pathspecs', ...args, '-z', '--', ...pathspecs]);
+    const log = ['log', '--no-renames', '--full-history', `--max-count=${MAX_COMMITS}`, '--name-only', '--format='];
+    const outputs = [await list('ls-files', '--with-tree=HEAD'), await list(...log, 'HEAD'), await list(...log, '--remotes', '^HEAD')];
+    names.push(
+      ...outputs.flatMap((output) => String(output).split('\0')).filter((name) => matcher.match(relative(`/${base}`, `/${name}`))),
+    );
+  }
+  return names.filter((name) => name !== '' && !isOutside(name) && !name.includes('\n'));
+}
+
+const isOutside = (name: string): boolean => name.split('/')[0] === '..';
 
 /** In a partial clone, git would fetch each version with a request of its own. */
 async function fetchMissingVersions(top: string, revisions: readonly string[]): Promise<void> {

@@ -24,8 +24,10 @@ export interface SshConnectOptions {
   /** Hosts whose known_hosts entry may be replaced once the user accepts the new key. Default: none. */
   readonly replacedHosts?: readonly HostName[];
   readonly signal: AbortSignal;
-  /** Supplies HOME, SSH_AUTH_SOCK and the secret variables named in the inventory. */
+  /** Supplies HOME and SSH_AUTH_SOCK. */
   readonly env: NodeJS.ProcessEnv;
+  /** The values of `passwordEnv` and `passphraseEnv`. No child process gets them. Default: `env`. */
+  readonly secrets?: NodeJS.ProcessEnv;
   /** Maximum number of concurrent connection attempts. Default: 8. */
   readonly parallel?: number;
   readonly timing?: Partial<ConnectTimeouts>;
@@ -100,7 +102,7 @@ interface Connector {
 
 /** Loads each SSH client on first use, because its libraries take about 100 ms. */
 function transportFactory(options: SshConnectOptions, timing: ConnectTimeouts): Connector['connect'] {
-  const { questions, acceptNewHostKeys: acceptNew, replacedHosts = [], signal, env, logins = {} } = options;
+  const { questions, acceptNewHostKeys: acceptNew, replacedHosts = [], signal, env, secrets = env, logins = {} } = options;
   const loadSsh2 = async (): Promise<Connector> => {
     const [{ SshConnector }, { PrivateKeyCache }, { PasswordCache }] = await Promise.all([
       import('./ssh/dialer.js'),
@@ -109,13 +111,13 @@ function transportFactory(options: SshConnectOptions, timing: ConnectTimeouts): 
     ]);
     logins.keys ??= new PrivateKeyCache();
     logins.passwords ??= new PasswordCache();
-    const credentials = { home: localHomeDir(env), env, questions, keys: logins.keys, passwords: logins.passwords };
+    const credentials = { home: localHomeDir(env), env, secrets, questions, keys: logins.keys, passwords: logins.passwords };
     return new SshConnector(credentials, { acceptNew, replacedHosts }, timing, signal);
   };
   const loadOpenSsh = async (): Promise<Connector> => {
     const { OpenSshConnector } = await import('./openssh/connector.js');
     logins.openSsh ??= { typed: new Map(), jumpHosts: new Map() };
-    return new OpenSshConnector({ ...logins.openSsh, env, questions, timing, signal, acceptNew, replacedHosts });
+    return new OpenSshConnector({ ...logins.openSsh, env, secrets, questions, timing, signal, acceptNew, replacedHosts });
   };
   let ssh2: Promise<Connector> | undefined;
   let openSsh: Promise<Connector> | undefined;

@@ -33,7 +33,7 @@ export function passwordConsequences(name: string, source: string, state: Suppli
       exists && state.recorded !== 'current',
       'removes-access',
       `user ${name}: clients with the current password can no longer connect${state.kind === 'unknown' ? `, unless ${source} has the same` : ''}`,
-    ),
+    ).map((one): Consequence => ({ ...one, terminalQuestion: `replaces the password of user ${name} with ${source}` })),
     ...consequenceIf(
       state.endsWithWhiteSpace === true,
       'affects-clients',

@@ -36,30 +36,30 @@ export const withLostPasswords = (passwords: SuppliedPasswords, { hostsByUser }:
 /** @param security null if it cannot be read yet. The plan then has only the passwords that are known to be retired */
 export function planPasswords(
   host: HostName,
-  cluster: Pick<Cluster, 'users'>,
+  cluster: Pick<Cluster, 'users' | 'envFile'>,
   security: CredentialsAndAcls | null,
   passwords: SuppliedPasswords,
 ): { readonly actions: readonly Action[]; readonly notes: readonly string[] } {
   const actions: Action[] = [];
   const notes: string[] = [];
   for (const { name, source } of suppliedPasswordsOf(cluster)) {
-    const state = passwords.get(name);
+    const [state, origin] = [passwords.get(name), describePasswordSource(source, cluster)];
     if (state === undefined || state.kind === 'invalid') continue;
     if (security === null) {
-      if ('recorded' in state && state.recorded === 'retired') actions.push(passwordAction(host, { name, source }, state, false));
+      if ('recorded' in state && state.recorded === 'retired') actions.push(passwordAction(host, { name, source, origin }, state, false));
       continue;
     }
     const exists = hasPassword(name, security);
     if (state.kind === 'unavailable')
       notes.push(`user ${name} ${exists ? 'keeps its current password' : 'gets no password'}, because ${state.reason}`);
     else if (state.kind === 'matches' && state.whenTrimmed === true)
-      notes.push(`user ${name} keeps its current password: ${describePasswordSource(source)} differs only in white space at its end`);
+      notes.push(`user ${name} keeps its current password: ${origin} differs only in white space at its end`);
     else if (
       state.kind !== 'matches' ||
       state.isLost === true ||
       !security.credentials.some((one) => one.user === name && hasOurScramSettings(one))
     )
-      actions.push(passwordAction(host, { name, source }, state, exists));
+      actions.push(passwordAction(host, { name, source, origin }, state, exists));
   }
   return { actions, notes };
 }
@@ -67,10 +67,12 @@ export function planPasswords(
 interface PasswordUser {
   readonly name: string;
   readonly source: PasswordSource;
+  /** The source, for messages. */
+  readonly origin: string;
 }
 
 function passwordAction(host: HostName, user: PasswordUser, state: SuppliedPasswordState, exists: boolean): Action {
-  const { name, source } = user;
+  const { name, source, origin } = user;
   const isRestored = 'isLost' in state && (state.kind === 'matches' || state.recorded === 'current');
   const effect = isRestored
     ? ' again, because a broker has lost it'
@@ -80,8 +82,8 @@ function passwordAction(host: HostName, user: PasswordUser, state: SuppliedPassw
   const doubt = exists && state.kind === 'unknown' ? `; it cannot be compared with the current one (${state.reason})` : '';
   return {
     ...actionHead(host, KAFKA_COMPONENT, 'user-password', name),
-    summary: `user ${name}: set the password from ${describePasswordSource(source)}${effect}${doubt}`,
-    ...withConsequences(passwordConsequences(name, describePasswordSource(source), state, exists)),
+    summary: `user ${name}: set the password from ${origin}${effect}${doubt}`,
+    ...withConsequences(passwordConsequences(name, origin, state, exists)),
     user: name,
     source,
   };

@@ -2,8 +2,9 @@
 import { realpath } from 'node:fs/promises';
 import { homedir, hostname } from 'node:os';
 import { canonicalCas } from '../certificates/client-ca.js';
-import type { FileCommit } from '../hosts/git-history.js';
-import { parseInventory } from '../inventory/parse.js';
+import type { InventoryFiles } from '../inventory/include/files.js';
+import { mergeFiles } from '../inventory/include/merge.js';
+import { parseInventorySource } from '../inventory/parse.js';
 import type { Cluster } from '../model/cluster.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { inventoryVersionOf } from '../plan/inventory-digest.js';
@@ -11,6 +12,7 @@ import type { Checkout, InventoryCommit } from '../plan/inventory-standing.js';
 import { componentSpecs, componentSpecsFor } from '../registry/specs.js';
 import { sha256 } from '../util/sha256.js';
 import { hasCertificateUsers } from '../model/queries/users.js';
+import type { CommittedInventory } from './inventory-history.js';
 
 const CI_VARIABLES = ['CI', 'GITHUB_ACTIONS', 'JENKINS_URL', 'TF_BUILD'];
 
@@ -33,31 +35,27 @@ export function readCheckout(resolved: ResolvedCluster, env: NodeJS.ProcessEnv):
 }
 
 async function checkoutOf(resolved: ResolvedCluster, env: NodeJS.ProcessEnv): Promise<Checkout> {
-  const { file, clientCa } = resolved.cluster;
-  const id = await checkoutIdOf(file);
+  const id = await checkoutIdOf(resolved.cluster.file);
   // Loaded on demand, because it needs execa.
-  const { readFileHistory } = await import('../hosts/git-history.js');
-  const history = await readFileHistory(file, clientCa);
+  const { readInventoryHistory } = await import('./inventory-history.js');
+  const history = await readInventoryHistory(resolved.cluster);
   if (history !== null && 'failure' in history) return { id, git: null, gitFailure: history.failure };
-  const [newest, ...older] = (history?.commits ?? []).filter(({ text }) => text !== null).map((one) => inventoryCommitOf(one, resolved));
+  const [newest, ...older] = (history?.commits ?? []).map((one) => inventoryCommitOf(one, resolved));
   if (history === null || newest === undefined) return { id, git: null };
   const branch = chosenBranch(history.branch, env);
   return { id, git: { clone: history.clone, branch, isShallow: history.isShallow, behind: history.behind, commits: [newest, ...older] } };
 }
 
-function inventoryCommitOf(
-  { id, committedAt, text, companionText }: FileCommit,
-  { cluster: current, trust }: ResolvedCluster,
-): InventoryCommit {
+function inventoryCommitOf({ id, committedAt, files, clientCas }: CommittedInventory, { trust }: ResolvedCluster): InventoryCommit {
   let parsed: Cluster | null | undefined;
   return {
     id,
     committedAt,
     version(tier) {
-      if (parsed === undefined) parsed = tryParse(text ?? '', current.file);
+      if (parsed === undefined) parsed = tryParse(files());
       if (parsed === null) return null;
       // A file of CAs that git does not track is taken as it is now.
-      const committedCas = companionText === null ? null : canonicalCas(companionText);
+      const committedCas = clientCas === null ? null : canonicalCas(clientCas);
       const cas = parsed.clientCa === undefined ? '' : (committedCas ?? trust?.clients?.otherCas ?? '');
       const specs = componentSpecsFor(parsed.software);
       return inventoryVersionOf(tier, { cluster: parsed, specs }, hasCertificateUsers(parsed) ? cas : undefined);
@@ -65,9 +63,9 @@ function inventoryCommitOf(
   };
 }
 
-function tryParse(text: string, file: string): Cluster | null {
+function tryParse(files: InventoryFiles): Cluster | null {
   try {
-    return parseInventory(text, file, { home: homedir(), specs: componentSpecs }).cluster;
+    return parseInventorySource(mergeFiles(files), { home: homedir(), specs: componentSpecs }).cluster;
   } catch {
     return null;
   }

@@ -10,6 +10,8 @@ import type { HostSession } from '../model/session.js';
 import { withProgressMessage } from './phase.js';
 import type { FlowOptions } from './options.js';
 import { pluralize } from '../util/text.js';
+import { secretsOf } from '../model/queries/secrets.js';
+import { ignoredVariableWarnings } from './secrets.js';
 
 export interface HostConnections {
   readonly live: LiveCluster;
@@ -28,7 +30,8 @@ export async function connectToCluster(
 ): Promise<HostConnections> {
   const { questions, acceptNewHostKeys, replacedHosts = [], signal, env, timing = {}, logins = {} } = options;
   const count = pluralize(cluster.hosts.length, 'host');
-  const settings = { questions, acceptNewHostKeys, replacedHosts, signal, env, timing, logins };
+  const settings = { questions, acceptNewHostKeys, replacedHosts, signal, env, secrets: secretsOf(cluster, env), timing, logins };
+  for (const text of ignoredVariableWarnings(cluster, env)) options.sink({ kind: 'note', text });
   const outcomes = [...(await withProgressMessage(options.sink, `Connecting to ${count}`, () => connectHosts(cluster.hosts, settings)))];
   const sessions = new Map(outcomes.flatMap(([host, outcome]) => (outcome.ok ? [[host, outcome.session] as const] : [])));
   const failures = new Map(outcomes.flatMap(([host, outcome]) => (outcome.ok ? [] : [[host, outcome.error] as const])));

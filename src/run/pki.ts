@@ -26,6 +26,7 @@ import {
 import { hasCertificateUsers } from '../model/queries/users.js';
 import { loadClientCas } from '../certificates/client-ca.js';
 import { locateInventoryKey } from '../inventory/locate.js';
+import { secretsOf } from '../model/queries/secrets.js';
 
 /** `kept`: never rotate the CA. `renewed`: rotate it six months before it expires. `new`: rotate it now. */
 export type CaRotationPolicy = 'kept' | 'renewed' | 'new';
@@ -119,7 +120,7 @@ async function resolveListenerCertificates(
   for (const { host, deployed } of brokers) {
     if (host.tls === undefined) continue;
     const name = host.advertise?.host ?? host.address;
-    const state = await loadListenerCertificate(host.tls, name, deployed, process.env);
+    const state = await loadListenerCertificate(host.tls, name, deployed, secretsOf(assumed.cluster, process.env));
     // A colleague without the key file can still set up a new host, with the key from another one.
     const isOnHost = state.kind === 'loaded' && brokers.some((other) => other.deployed?.chain === state.chain);
     listeners.set(host.name, isOnHost ? { ...state, hasKey: true } : checkDeployedChain(state, deployed?.chain, name));

@@ -1,12 +1,13 @@
 import { quoteShellArg } from '../errors/shell-quote.js';
 import { clientPropertiesLines } from '../kafka/index.js';
 import type { ClientConfigOutput } from '../flows/client-config.js';
-import { escapePemForProperties } from '../flows/client-config/formats.js';
+import { escapePemForProperties, FORMAT_VARIABLES, isJsonFormat, type JsonFormat } from '../flows/client-config/formats.js';
 import type { IssuedCredentials } from '../flows/client-config/credentials.js';
 
 export function clientConfigText(result: ClientConfigOutput): string {
   if (result.login !== null) return credentialsText(result.login);
-  if (result.file !== undefined) return `Wrote the client config to ${result.file}.\n${sparkUsage(result.file)}`;
+  if (result.file !== undefined && result.format !== undefined)
+    return `Wrote the client config to ${result.file}.\n${usageOf(result.format, result.file)}`;
   const settings = [...clientPropertiesLines(result), ...(result.authorities === null ? [] : saslSettings(result.authorities))];
   const topics = result.topics.map(
     (topic) => `# topic ${topic.name}: ${topic.partitions} partitions, replication factor ${topic.replicationFactor}`,
@@ -14,7 +15,7 @@ export function clientConfigText(result: ClientConfigOutput): string {
   return [...settings, ...topics].join('\n');
 }
 
-const sparkUsage = (file: string): string => `To use it: export FAMS_OPS_KAFKA_OPTIONS=${quoteShellArg(file)}`;
+const usageOf = (format: JsonFormat, file: string): string => `To use it: export ${FORMAT_VARIABLES[format]}=${quoteShellArg(file)}`;
 
 const saslSettings = (authorities: string): readonly string[] => [
   'security.protocol=SASL_SSL',
@@ -41,7 +42,7 @@ function credentialsText({ name, format, files, replaced, renewed, kind, todo }:
           `The config refers to ${files.length > 2 ? 'two PEM files by their paths' : 'the CA certificate by its path'}: ${files.slice(0, -1).join(', ')}.`,
         ]
       : []),
-    ...(format === 'spark' ? files.map(sparkUsage) : []),
+    ...(isJsonFormat(format) ? files.map((file) => usageOf(format, file)) : []),
     ...(renewed === true
       ? ['Earlier certificates of this revision stay valid until they expire. To shut them out, raise certificateRevision.']
       : []),

@@ -54,7 +54,7 @@ describeCluster('credentials', options, ({ bed, fams, faults, kcat }) => {
   const provision = async (...flags: readonly string[]): Promise<readonly string[]> =>
     (await fams.succeedDespite(SPARE, 'provision', ...flags)).result.actions.map(({ kind }) => kind);
   async function configFor(user: string, format: ProducerFormat, stem = user): Promise<string> {
-    const file = path(`${stem}.${{ java: 'properties', kcat: 'kcat', kafkajs: 'cjs', python: 'py' }[format]}`);
+    const file = path(`${stem}.${{ java: 'properties', kcat: 'kcat', kafkajs: 'cjs', python: 'py', librdkafka: 'json' }[format]}`);
     await fams.succeed('client-config', '--user', user, '--format', format, '--output', file);
     return file;
   }

@@ -15,6 +15,7 @@ import type { HostSession } from '../../model/session.js';
 import { waitUntil } from '../wait.js';
 import { sequentialExecutor, type ClusterActionContext, type ClusterExecutorContext, type ExecutorResult } from './executor.js';
 import { writeFiles, type FileToWrite } from './script-results.js';
+import { secretsOf } from '../../model/queries/secrets.js';
 
 type InstallAction = ActionOfKind<'listener-certificate'>;
 
@@ -115,7 +116,7 @@ async function rollBack(
 async function findKey({ host, chain }: InstallAction, { resolved, live }: ClusterActionContext): Promise<KeyObject> {
   const certificate = new X509Certificate(chain);
   const tls = resolved.cluster.hosts.find(({ name }) => name === host)?.tls;
-  const local = tls === undefined ? '' : await loadListenerKey(tls, process.env);
+  const local = tls === undefined ? '' : await loadListenerKey(tls, secretsOf(resolved.cluster, process.env));
   if (typeof local !== 'string' && certificate.checkPrivateKey(local)) return local;
   for (const { instance, layout } of resolved.placed) {
     if (layout.listenerCertificate === undefined || !live.isReachable(instance.host.name)) continue;

@@ -73,7 +73,7 @@ export const userPasswordExecutor: ExecutorsByKind['user-password'] = {
 };
 
 async function setPassword({ user, source }: ActionOfKind<'user-password'>, context: ClusterActionContext): Promise<ExecutorResult> {
-  const [users, password] = [userAdminOf(context), readSuppliedPassword(source, process.env)];
+  const [users, password] = [userAdminOf(context), readSuppliedPassword(source, context.resolved.cluster, process.env)];
   if (typeof password !== 'string')
     throw new AppError('COMMAND_FAILED', `Cannot set the password of user ${user}: ${password.reason}.`, {
       todo: ['Supply the password, then run the same command again.'],

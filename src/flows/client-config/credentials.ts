@@ -67,7 +67,7 @@ export const issueCredentials = (options: CredentialOptions): Promise<IssuedCred
       subject: ['--user', options.user],
       installs: null,
       hostPolicy: SKIP_UNREACHABLE,
-      validate: (cluster) => requireSuitableFlags(requireUser(cluster, options.user), options),
+      validate: (cluster) => requireSuitableFlags(requireUser(cluster, options.user), cluster, options),
     },
     options,
     async (run) => {
@@ -170,7 +170,7 @@ function prepareLogin(request: LoginRequest): Promise<PreparedLogin> {
 }
 
 /** @throws AppError USAGE */
-function requireSuitableFlags(user: KafkaUser, { newPassword }: LoginOptions): void {
+function requireSuitableFlags(user: KafkaUser, cluster: Cluster, { newPassword }: LoginOptions): void {
   const credential = credentialOf(user);
   if (!newPassword || credential.kind === 'generated-password') return;
   const key = credential.kind === 'issued-certificate' ? 'certificateRevision' : 'subject';
@@ -180,7 +180,7 @@ function requireSuitableFlags(user: KafkaUser, { newPassword }: LoginOptions): v
       : `To shut out its certificate, change its ${key} in the inventory and run "fams-ops provision --remove-user ${user.name}".`;
   const todo =
     credential.kind === 'supplied-password'
-      ? `Change the password in ${describePasswordSource(credential.source)}, then run "fams-ops provision".`
+      ? `Change the password in ${describePasswordSource(credential.source, cluster)}, then run "fams-ops provision".`
       : `Omit the flag. ${replacement}`;
   throw new AppError('USAGE', `--new-password does not apply: fams-ops generates no password for user ${user.name}.`, { todo: [todo] });
 }

@@ -8,8 +8,13 @@ import { AppError } from '../../errors/app-error.js';
 import type { ClientLogin } from '../../model/acls.js';
 import { javaTokenLogin, kafkajsTokenLogin, librdkafkaTokenLogin, type TokenLogin } from './token-formats.js';
 
-export const CLIENT_FORMATS = ['java', 'java-share', 'kcat', 'kafkajs', 'python', 'spark'] as const;
+export const CLIENT_FORMATS = ['java', 'java-share', 'kcat', 'kafkajs', 'python', 'librdkafka', 'spark'] as const;
 export type ClientFormat = (typeof CLIENT_FORMATS)[number];
+
+/** The formats of an application's own files, each with the variable that names the file. They need no user on an open cluster. */
+export const FORMAT_VARIABLES = { librdkafka: 'FAMS_OPS_KAFKA_CONFIG', spark: 'FAMS_OPS_KAFKA_OPTIONS' } as const;
+export type JsonFormat = keyof typeof FORMAT_VARIABLES;
+export const isJsonFormat = (format: ClientFormat): format is JsonFormat => Object.hasOwn(FORMAT_VARIABLES, format);
 
 export interface ClientSettings {
   readonly cluster: string;
@@ -95,10 +100,16 @@ function kcatLogin(login: ClientSettings['login'], path: string): string {
 
 const hasProviderCa = (login: ClientSettings['login']): login is TokenLogin => 'providerCa' in login && login.providerCa !== '';
 
+const librdkafkaConnection = ({ brokers, login }: ClientSettings): Readonly<Record<string, string>> => ({
+  'bootstrap.servers': brokers.join(),
+  ...librdkafkaLogin(login),
+  ...(hasProviderCa(login) && { 'https.ca.pem': login.providerCa }),
+});
+
 const unsuitablePassword = (reason: string): AppError =>
   new AppError('USAGE', `The password does not work in this format: ${reason}.`, { todo: ['Use another --format, or another password.'] });
 
-const RENDERERS: Readonly<Record<Exclude<ClientFormat, 'spark'>, Renderer>> = {
+const RENDERERS: Readonly<Record<Exclude<ClientFormat, JsonFormat>, Renderer>> = {
   java: {
     fileName: (user) => `${user}.properties`,
     comment: '#',
@@ -141,21 +152,16 @@ ${'keystore' in login ? `module.exports.ssl.key = module.exports.ssl.cert = requ
   python: {
     fileName: (user) => `${user.replaceAll(/[^A-Za-z0-9]/g, '_')}.py`,
     comment: '#',
-    text: ({ login, brokers, caCertificates, group }, path) => `# For confluent-kafka:
+    text: (settings, path) => `# For confluent-kafka:
 # from ${basename(path, '.py')} import settings
 # producer = Producer(settings)
-${group === null ? '' : `# consumer = Consumer({**settings, "group.id": ${groupLiteral(group)}})\n`}settings = ${toJson({
-      'bootstrap.servers': brokers.join(),
-      ...librdkafkaLogin(login),
-      ...(hasProviderCa(login) && { 'https.ca.pem': login.providerCa }),
-      'ssl.ca.pem': caCertificates,
-    })}
+${settings.group === null ? '' : `# consumer = Consumer({**settings, "group.id": ${groupLiteral(settings.group)}})\n`}settings = ${toJson({ ...librdkafkaConnection(settings), 'ssl.ca.pem': settings.caCertificates })}
 `,
   },
 };
 
 export const defaultClientConfigName = (format: ClientFormat, user: string): string =>
-  format === 'spark' ? `${user}.spark.json` : RENDERERS[format].fileName(user);
+  isJsonFormat(format) ? `${user}.${format}.json` : RENDERERS[format].fileName(user);
 
 /** Header line that identifies a generated file. Existing files are matched against it, so the wording must not change. */
 const headerOf = (comment: string, { cluster, user }: Pick<ClientSettings, 'cluster' | 'user'>): string =>
@@ -173,9 +179,12 @@ export function sparkOptionsText(owner: Pick<ClientSettings, 'cluster' | 'user'>
   return `${toJson(Object.fromEntries([ownerOptionOf(owner), ...options]))}\n`;
 }
 
+export const librdkafkaText = (settings: Readonly<Record<string, string>>): string => `${toJson(settings)}\n`;
+
 /** Whether the text is a config that fams-ops generated for this user and cluster, in any format. */
 export const isGeneratedClientConfig = (text: string, owner: Pick<ClientSettings, 'cluster' | 'user'>): boolean =>
   ['#', '//'].some((comment) => text.startsWith(`${headerOf(comment, owner)}\n`)) ||
+  text.startsWith(`{\n  "ssl.ca.pem": ${toJson(`${headerOf('#', owner)}\n`).slice(0, -1)}`) ||
   text.startsWith(
     `{\n  ${ownerOptionOf(owner)
       .map((part) => toJson(part))
@@ -187,6 +196,14 @@ export function clientConfigFiles(format: ClientFormat, settings: ClientSettings
   // Spark gives each query a consumer group of its own.
   if (format === 'spark')
     return [{ path, text: sparkOptionsText(settings, readProperties(RENDERERS.java.text({ ...settings, group: null }, path))) }];
+  // librdkafka rejects a key that it does not know, but skips the text before a certificate. That identifies a generated file.
+  if (format === 'librdkafka')
+    return [
+      {
+        path,
+        text: librdkafkaText({ 'ssl.ca.pem': `${headerOf('#', settings)}\n${settings.caCertificates}`, ...librdkafkaConnection(settings) }),
+      },
+    ];
   const { comment, text } = RENDERERS[format];
   const file = { path, text: `${headerOf(comment, settings)}\n${text(settings, path)}` };
   if (format !== 'kcat') return [file];

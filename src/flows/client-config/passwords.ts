@@ -31,15 +31,18 @@ export async function generatedPasswordLogin(request: LoginRequest): Promise<Pre
     // Lets verify notice a loss of this password later. The config must be written even if this fails.
     await record().catch(() => undefined);
   };
-  return { login, test: login, replaced: await checkPasswordChange(request), change: { what: 'new password', apply } };
+  const replaced = await checkPasswordChange(request);
+  if (replaced) await confirmReplacement(request);
+  return { login, test: login, replaced, change: { what: 'new password', apply } };
 }
 
 /** Without the password, the config gets a placeholder. @throws AppError NOT_READY unless `provision` has set the password */
 export async function suppliedPasswordLogin(
-  { user, users, brokers, options }: LoginRequest,
+  { user, users, brokers, observation, options }: LoginRequest,
   source: PasswordSource,
 ): Promise<PreparedLogin> {
-  const password = readSuppliedPassword(source, options.env);
+  const { cluster } = observation.resolved;
+  const password = readSuppliedPassword(source, cluster, options.env);
   if (typeof password !== 'string') {
     if (password.kind === 'invalid')
       throw new AppError('INVENTORY_INVALID', `Cannot use the password of user ${user.name}: ${password.reason}.`, {
@@ -53,7 +56,7 @@ export async function suppliedPasswordLogin(
     const login = { user: user.name, password: spelling };
     if (verdicts.includes(true) || !verdicts.includes(false)) return { login, test: login };
   }
-  throw notReady(user.name, `the brokers reject the password from ${describePasswordSource(source)}`).withTodo(
+  throw notReady(user.name, `the brokers reject the password from ${describePasswordSource(source, cluster)}`).withTodo(
     'If a colleague has changed the password, get the current one instead.',
   );
 }
@@ -68,6 +71,15 @@ async function checkPasswordChange({ user, admin, users, options }: LoginRequest
       `Use --new-password to replace it. Every client that authenticates as ${name} will need the new config${await activeConsumersText(user, admin)}.`,
       'To update only the brokers and CA certificates in an existing config file, use --keep-password.',
     ],
+  });
+}
+
+/** In a script, --new-password is consent enough. @throws AppError QUESTION_UNANSWERED */
+async function confirmReplacement({ user, observation, options: { questions } }: LoginRequest): Promise<void> {
+  const question = `Replace the password of user ${user.name} on cluster ${observation.resolved.cluster.name}? The current one stops working.`;
+  if (!questions.interactive || (await questions.confirm(question))) return;
+  throw new AppError('QUESTION_UNANSWERED', `User ${user.name} keeps its password. Nothing was changed.`, {
+    todo: ['To go ahead, run the command again and answer yes.'],
   });
 }
 

@@ -5,6 +5,7 @@ import type { Cluster, HostName } from '../../model/cluster.js';
 import type { FlowOptions } from '../../run/options.js';
 import type { DoctorFinding } from './finding.js';
 import { pluralize } from '../../util/text.js';
+import { secretsOf } from '../../model/queries/secrets.js';
 
 type AuthMethodsByHost = ReadonlyMap<HostName, AvailableCredentials>;
 
@@ -32,11 +33,11 @@ async function checkOpenSsh({ hosts }: Cluster, { env, signal }: FlowOptions): P
   return { id: 'login', status: 'ok', message, fix: '' };
 }
 
-async function readAuthMethods({ hosts }: Cluster, { env, questions }: FlowOptions): Promise<AuthMethodsByHost> {
+async function readAuthMethods(cluster: Cluster, { env, questions }: FlowOptions): Promise<AuthMethodsByHost> {
   const { createSshCredentialsLookup } = await import('../../hosts/ssh/login/available-credentials.js');
-  const read = createSshCredentialsLookup(env, questions);
+  const read = createSshCredentialsLookup(env, questions, secretsOf(cluster, env));
   const methods = new Map<HostName, AvailableCredentials>();
-  for (const host of hosts) if (host.connection === 'ssh') methods.set(host.name, await read(host));
+  for (const host of cluster.hosts) if (host.connection === 'ssh') methods.set(host.name, await read(host));
   return methods;
 }
 

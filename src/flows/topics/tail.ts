@@ -26,6 +26,7 @@ import { listOpenTransactions } from './transactions.js';
 import { formatLocalTime } from '../../util/local-time.js';
 import { sumOf } from '../../util/collections.js';
 import { systemClock } from '../../util/clock.js';
+import { secretsOf } from '../../model/queries/secrets.js';
 
 export interface TopicTailOptions extends FlowOptions, SchemaRegistryOptions {
   readonly topic: string;
@@ -97,7 +98,8 @@ class TopicTail {
   }
 
   async useSchemaRegistry(): Promise<void> {
-    const decoder = await recordDecoderFor(this.kafka.cluster.schemaRegistry, this.options, this.noteUnreadable);
+    const env = secretsOf(this.kafka.cluster, this.options.env);
+    const decoder = await recordDecoderFor(this.kafka.cluster.schemaRegistry, { ...this.options, env }, this.noteUnreadable);
     this.reader = { ...this.reader, decode: decoder?.decode.bind(decoder) };
   }
 

@@ -6,7 +6,7 @@ import type { OpenSshHop } from './hop.js';
 export type TypedSecrets = Map<string, Promise<string | undefined>[]>;
 
 export interface SecretSources {
-  readonly env: NodeJS.ProcessEnv;
+  readonly secrets: NodeJS.ProcessEnv;
   readonly questions: Prompter;
   readonly typed: TypedSecrets;
 }
@@ -46,7 +46,7 @@ export class LoginSecrets {
   private fromVariable(name: string | null, purpose: string): string | undefined {
     if (name === null || this.usedVariables.has(purpose)) return undefined;
     this.usedVariables.add(purpose);
-    return this.sources.env[name];
+    return this.sources.secrets[name];
   }
 
   /** Uses the latest answer that this login has not tried, and asks if there is none. */

@@ -15,7 +15,7 @@ import { SshProcesses } from './processes.js';
 import { hostHopOf, hostRequestOf, jumpHopOf, jumpRequestOf } from './route.js';
 import { OpenSshTransport } from './transport.js';
 
-interface ConnectorOptions extends Pick<LoginOptions, 'env' | 'questions' | 'typed' | 'timing' | 'signal'> {
+interface ConnectorOptions extends Pick<LoginOptions, 'env' | 'secrets' | 'questions' | 'typed' | 'timing' | 'signal'> {
   readonly acceptNew: boolean;
   readonly replacedHosts: readonly HostName[];
   /** Pass the same map again to reconnect through the jump hosts that are still open. */

@@ -21,7 +21,7 @@ interface Diagnosis {
 
 const CERTIFICATE_REMEDY = 'Check that your SSH certificate has not expired and names this user (ssh-keygen -L -f FILE).';
 
-type FailureContext = Pick<LoginOptions, 'env' | 'questions' | 'jump'>;
+type FailureContext = Pick<LoginOptions, 'secrets' | 'questions' | 'jump'>;
 
 /** Whether the server dropped the connection before its identification, as it does at MaxStartups or during a restart. */
 export const isDroppedEarly = ({ log }: Pick<LoginFailure, 'log'>): boolean =>
@@ -76,9 +76,9 @@ function diagnose(hop: OpenSshHop, { log, unanswered, timedOutMs }: LoginFailure
   );
 }
 
-function credentialRemedies(hop: OpenSshHop, { env, questions }: FailureContext): readonly string[] {
+function credentialRemedies(hop: OpenSshHop, { secrets, questions }: FailureContext): readonly string[] {
   const variables = [hop.passwordEnv, hop.passphraseEnv].filter((name) => name !== null);
-  const remedies = variables.map((name) => (env[name] === undefined ? `Set $${name}.` : `Check the value of $${name}.`));
+  const remedies = variables.map((name) => (secrets[name] === undefined ? `Set $${name}.` : `Check the value of $${name}.`));
   if (questions.interactive && supportsPrompts(hop)) return remedies;
   const limit = supportsPrompts(hop) ? 'Without a terminal, ssh cannot prompt' : 'Prompts need OpenSSH 8.5 or later on this machine';
   return [

@@ -14,6 +14,7 @@ import { collectLines, drained, isForUser, onLines, quoteSsh } from './output.js
 import type { SshProcess, SshProcesses } from './processes.js';
 
 export interface LoginOptions extends SecretSources {
+  readonly env: NodeJS.ProcessEnv;
   readonly processes: SshProcesses;
   readonly jump: ControlMaster | null;
   readonly timing: ConnectTimeouts;

@@ -77,7 +77,8 @@ class Merger {
     if (kept.length === 1) return winner;
     const byKey = groupBy(kept.flatMap(childrenOf), ({ path }) => String(path.at(-1)));
     const children = new Map([...byKey].map(([name, inner]) => [name, this.merge(inner, key === '' ? name : `${key}.${name}`)]));
-    return { ...winner, children, value: Object.fromEntries([...children].map(([name, { value }]) => [name, value])) };
+    const value = Object.fromEntries([...children].map(([name, child]) => [name, child.value]));
+    return { ...winner, children, value, mergedFrom: kept.map(({ file }) => file) };
   }
 
   private checkReplacement(replaced: Origin, winner: Origin): void {

@@ -11,6 +11,8 @@ export interface Origin {
   readonly value: unknown;
   /** Set if the value was merged from several files. */
   readonly children?: ReadonlyMap<string, Origin>;
+  /** Those files, for a mapping. */
+  readonly mergedFrom?: readonly InventoryFile[];
 }
 
 export type KeyLocation = Pick<InventoryProblem, 'file' | 'line' | 'column' | 'path'>;
@@ -19,7 +21,7 @@ function locationOf({ file: { path: file, yaml }, path }: Pick<Origin, 'file' | 
   return { file, ...yaml.position(of === 'key' ? yaml.keyOffsetOf(path) : yaml.offsetOf(path)), path: formatKeyPath(path) };
 }
 
-export const placeOf = (origin: Origin): string => `${origin.file.path}:${locationOf(origin).line}`;
+export const placeOf = (origin: Origin, of: 'key' | 'value' = 'value'): string => `${origin.file.path}:${locationOf(origin, of).line}`;
 
 export class InventorySource {
   readonly files: InventoryFiles;

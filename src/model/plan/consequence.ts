@@ -26,6 +26,8 @@ export interface Consequence {
   readonly text: string;
   /** Identifies it across the plans of one run, in which the figures in `text` change. By default, its action does. */
   readonly key?: string;
+  /** Completes "This change" in a question that only a person at a terminal gets. A script goes ahead. */
+  readonly terminalQuestion?: string;
 }
 
 /** Shown before anything is changed. */

@@ -16,3 +16,9 @@ export const plaintextPropertiesOf = ({
     ? Object.fromEntries([READ_COMMITTED_PROPERTY])
     : { 'metadata.broker.list': brokers, 'zookeeper.connect': zookeeper, ...ALL_ACKS }),
 });
+
+/** Kafka 0.8 closes the connection on an ApiVersions request. */
+export const legacyLibrdkafkaPropertiesOf = (version: string): Readonly<Record<string, string>> => ({
+  'api.version.request': 'false',
+  'broker.version.fallback': version,
+});

@@ -4,6 +4,7 @@ import type { CredentialsAndAcls, ScramCredential } from '../acls.js';
 import type { ComponentSpec } from '../component.js';
 import type { ResolvedCluster } from '../resolved.js';
 import { assignedSpecs } from './instances.js';
+import { secretsPlaceOf, type SecretScope } from './secrets.js';
 
 type User = Pick<KafkaUser, 'name' | 'credential'>;
 
@@ -42,8 +43,8 @@ export const suppliedPasswordsOf = ({
 }: Pick<Cluster, 'users'>): readonly { readonly name: string; readonly source: PasswordSource }[] =>
   users.flatMap(({ name, credential }) => (credential?.kind === 'supplied-password' ? [{ name, source: credential.source }] : []));
 
-export const describePasswordSource = (source: PasswordSource): string =>
-  'path' in source ? source.path : `the variable ${source.variable}`;
+export const describePasswordSource = (source: PasswordSource, cluster: SecretScope): string =>
+  'path' in source ? source.path : `the variable ${source.variable}${secretsPlaceOf(cluster)}`;
 
 export const hasCertificate = (user: User): boolean => ['issued-certificate', 'own-certificate'].includes(credentialOf(user).kind);
 

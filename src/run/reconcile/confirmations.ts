@@ -16,7 +16,7 @@ export interface WarnedPlan {
   readonly confirmation?: string;
 }
 
-interface KeyedWarning extends PlanWarning {
+interface KeyedWarning extends PlanWarning, Pick<Consequence, 'terminalQuestion'> {
   readonly key: string;
 }
 
@@ -40,6 +40,7 @@ function keyedWarningsOf({
       text: one.text,
       key: `${one.kind} ${one.key ?? one.text}`,
       needsConfirmation: needsConfirmation(one),
+      ...(one.terminalQuestion !== undefined && { terminalQuestion: one.terminalQuestion }),
     })),
   ];
 }
@@ -103,6 +104,7 @@ export class Confirmations {
     for (const { text } of abridgeWarnings(distinct(fresh))) sink({ kind: 'note', text: `warning: ${text}` });
 
     const effects = new Set(fresh.flatMap(({ kind, needsConfirmation }) => (needsConfirmation ? (QUESTIONS[kind] ?? []) : [])));
+    if (questions.interactive) for (const { terminalQuestion } of fresh) if (terminalQuestion !== undefined) effects.add(terminalQuestion);
     const statement = effects.size === 0 ? [] : [`This change ${[...effects].join(' and ')}.`];
     const own = isFirstPlan ? plan.confirmation : undefined;
     if (statement.length === 0 && own === undefined) return;

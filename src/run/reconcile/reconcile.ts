@@ -30,6 +30,7 @@ import { findConsequences } from './consequences.js';
 import { overtakenBy, reviewCheckout, withInventoryRecorded, type OriginRecord } from './inventory-record.js';
 import type { DeploymentTier } from '../../model/component.js';
 import { guardBrokers } from './broker-guard.js';
+import { envFileNotes } from '../secrets.js';
 
 /** The work that a command plans from an observation. */
 export interface ReconcileDecision<S extends Stage = Stage> {
@@ -203,6 +204,7 @@ async function decide<R extends object>(
     blockers: firstNonEmptyRefusals(decision.blockers ?? [], java.blockers),
     notes: [
       ...famsOpsUpgradeNotes(run.dependencies.release, run.cluster, observation.facts, stages),
+      ...(decision.appliesTier === undefined ? [] : await envFileNotes(run.cluster)),
       ...checkout.warnings,
       ...decision.notes,
     ],

@@ -28,11 +28,12 @@ const KAFKAJS = `const [file, topic, value] = process.argv.slice(1);
 const producer = new (require('kafkajs').Kafka)({ ...require(file), connectionTimeout: 30000, logLevel: 0 }).producer();
 producer.connect().then(() => producer.send({ topic, messages: [{ value }] })).then(() => producer.disconnect());`;
 
-const PYTHON = `import runpy, sys
+const PYTHON = `import json, runpy, sys
 from confluent_kafka import Producer
 _, file, topic, value = sys.argv
 errors = []
-producer = Producer({**runpy.run_path(file)['settings'], 'message.timeout.ms': 60000})
+settings = json.load(open(file)) if file.endswith('.json') else runpy.run_path(file)['settings']
+producer = Producer({**settings, 'message.timeout.ms': 60000})
 producer.produce(topic, value, callback=lambda error, _: errors.append(error))
 producer.flush()
 sys.exit(None if errors == [None] else str(errors))`;
@@ -46,6 +47,7 @@ export async function sendWith(bed: Bed, format: ProducerFormat, file: string, t
     java: ['java', ...SMALL_JVM, '-cp', join(await softwareJars(KAFKA_4_SOFTWARE), '*'), java, file, topic, value],
     kafkajs: [process.execPath, '-e', KAFKAJS, file, topic, value],
     python: ['python3', '-c', PYTHON, file, topic, value],
+    librdkafka: ['python3', '-c', PYTHON, file, topic, value],
     kcat: ['kcat', '-F', file, '-X', 'message.timeout.ms=60000', '-P', '-t', topic],
   }[format];
   const env = { NODE_PATH: MODULES, PYTHONPATH: join(bed.home, 'python'), LD_LIBRARY_PATH: bed.home };

@@ -102,7 +102,7 @@ describe('a supplied password', () => {
     const path = join(dir, 'password');
     const read = (content: string | Buffer): string => {
       writeFileSync(path, content);
-      const password = readSuppliedPassword({ path }, {});
+      const password = readSuppliedPassword({ path }, {}, {});
       return typeof password === 'string' ? password : password.kind;
     };
     expect(['\n', Buffer.of(0xff), 'a\r\n', 'a\n\n', ' ü \n'].map(read)).toEqual(['invalid', 'invalid', 'a', 'a\n', ' ü ']);
@@ -180,11 +180,11 @@ it.each([
   'version https://git-lfs.github.com/spec/v1\noid sha256:00\nsize 9',
   '<<<<<<< HEAD\na\n=======\nb\n>>>>>>> main',
 ])('takes %j for a password that is not on this machine', (content) => {
-  expect(readSuppliedPassword({ variable: 'A' }, { A: content })).toMatchObject({ kind: 'unavailable' });
+  expect(readSuppliedPassword({ variable: 'A' }, {}, { A: content })).toMatchObject({ kind: 'unavailable' });
 });
 
 it.each(['ENC[x]', 'vault:v1:x', '$ANSIBLE', 'version 1', 'a\nb'])('takes %j for a password', (content) => {
-  expect(readSuppliedPassword({ variable: 'A' }, { A: content })).toBe(content);
+  expect(readSuppliedPassword({ variable: 'A' }, {}, { A: content })).toBe(content);
 });
 
 describe('a certificate that is no longer in the inventory', () => {

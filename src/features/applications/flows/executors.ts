@@ -20,6 +20,7 @@ import { readLastStart } from '../live/checkpoint/read.js';
 import { formatResetRequest } from '../model/changes.js';
 import { FORGOTTEN, setRunFiles } from './checkpoint-files.js';
 import { readAccessProblem } from '../live/access.js';
+import { secretsOf } from '../../../model/queries/secrets.js';
 
 /**
  * How long a copy on an unreachable host needs to stop by itself. On Kafka 4, it sees at its next poll that its ACLs are gone. On Kafka 0.8,
@@ -41,7 +42,7 @@ const changeFiles = (context: ClusterExecutorContext, component: ComponentName, 
 
 export const applicationExecutors = (env: Environment): Pick<ExecutorsByKind, ApplicationActionKind> => ({
   'application-secrets': sequentialExecutor(({ path, variables }, context) =>
-    writeFiles(context, [{ path, mode: '600', text: secretsTextOf(variables, env) }]),
+    writeFiles(context, [{ path, mode: '600', text: secretsTextOf(variables, secretsOf(context.cluster.resolved.cluster, env)) }]),
   ),
   'application-assign': sequentialExecutor(assign),
   'application-uninstall': sequentialExecutor(async ({ component, keepsStamp }, context) => {

@@ -3,7 +3,7 @@ import { basename } from 'node:path/posix';
 import type { Instance, PlannedFile, ResolvedInstances } from '../../../model/component.js';
 import { instanceEndpoint, instancesOf, KAFKA_COMPONENT } from '../../../model/queries/instances.js';
 import { READ_COMMITTED_PROPERTY } from '../../../model/queries/isolation-level.js';
-import { plaintextPropertiesOf } from '../../../model/queries/plaintext-client.js';
+import { legacyLibrdkafkaPropertiesOf, plaintextPropertiesOf } from '../../../model/queries/plaintext-client.js';
 import type { JobKafkaClientFiles } from '../../../model/spark-generation.js';
 import { formatPropertyLines } from '../../../service-files/formats/properties.js';
 import { sparkGenerationOf } from '../../streaming/index.js';
@@ -76,13 +76,9 @@ const jsonFile = (path: string, entries: Entries): PlannedFile => ({
   mode: 0o644,
 });
 
-/** Kafka 0.8 closes the connection on an ApiVersions request. */
 const librdkafkaEntries = (client: JobKafkaClientFiles | null, { cluster }: ResolvedInstances): Entries =>
   client === null
-    ? [
-        ['api.version.request', 'false'],
-        ['broker.version.fallback', cluster.software.kafka.version],
-      ]
+    ? Object.entries(legacyLibrdkafkaPropertiesOf(cluster.software.kafka.version))
     : [
         ['security.protocol', 'ssl'],
         ['ssl.ca.location', client.truststore.path],

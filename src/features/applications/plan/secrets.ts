@@ -9,6 +9,7 @@ import { secretVariablesOf } from '../model/settings.js';
 import { textOnHost } from '../model/state.js';
 import type { DeployedApplication } from './deployed.js';
 import { secretNamesIn } from './launcher-files.js';
+import { howToSetSecrets, secretsOf } from '../../../model/queries/secrets.js';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -34,17 +35,18 @@ export function planSecrets({ application, placed, paths, host }: DeployedApplic
   const deployed = file?.kind === 'there' ? (file.sha256 ?? '') : undefined;
   const unchanged = { actions: [], refusals: [], sha256: deployed };
   const sources = [...new Set(Object.values(variables))];
-  const unset = sources.filter((source) => (env[source] ?? '') === '');
+  const secrets = secretsOf(cluster, env);
+  const unset = sources.filter((source) => (secrets[source] ?? '') === '');
   if (sources.length === 0 && deployed === undefined) return unchanged;
   if (unset.length > 0) {
     const hasAll =
       deployed !== undefined && secretNamesIn(textOnHost(host, paths.version) ?? '').join() === Object.keys(variables).toSorted().join();
     if (hasAll && unset.length === sources.length) return unchanged;
     const problem = `Application ${application.name} needs ${formatList(unset, 10)}, which ${unset.length === 1 ? 'is' : 'are'} not set here.`;
-    const todo = [`Export ${formatList(unset, 10)}, then run the same command again.`];
+    const todo = [`${howToSetSecrets(cluster, formatList(unset, 10))}, then run the same command again.`];
     return { ...unchanged, refusals: refusal('USAGE', problem, { where: { file: cluster.file }, todo }) };
   }
-  const wanted = sha256(secretsTextOf(variables, env));
+  const wanted = sha256(secretsTextOf(variables, secrets));
   if (wanted === deployed) return unchanged;
   const summary = `${sources.length === 0 ? 'remove' : 'write'} the secrets of ${application.name}`;
   const action = { ...actionHead(instance.host.name, instance.component, 'application-secrets'), summary, path: paths.secrets, variables };

@@ -24,6 +24,7 @@ import { secretFilesOf } from '../model/secret-files.js';
 import { pauseWithoutWorker } from '../live/config-topic.js';
 import type { ConnectorConfig } from '../model/settings.js';
 import { writeFiles } from '../../../apply/executors/script-results.js';
+import { secretsOf } from '../../../model/queries/secrets.js';
 
 type Kind = 'connector-secret' | 'connector' | 'connector-remove' | 'connector-files-remove' | 'connector-halt';
 
@@ -65,7 +66,7 @@ async function writeSecret(
       ? await admin.readSecret(source.host, file)
       : 'path' in source
         ? await readFile(source.path)
-        : (process.env[source.variable] ?? '');
+        : (secretsOf(resolved.cluster, process.env)[source.variable] ?? '');
   const dir = secretsDirOf(resolved.cluster, instanceOnHost(host, CONNECT, resolved).host);
   return writeFiles(context, [{ path: `${dir}/${file}`, mode: '600', text }]);
 }

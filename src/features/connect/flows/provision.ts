@@ -23,6 +23,7 @@ import { lostStateOf } from '../plan/rules/topics.js';
 import type { RuleInputs } from '../plan/rules/rule.js';
 import { reviewChanges } from '../plan/changes.js';
 import { readStateTopicOffsets } from '../live/sources.js';
+import { secretsOf } from '../../../model/queries/secrets.js';
 
 interface ConnectorRequest extends Pick<RuleInputs, 'isCreatedByFeature'> {
   /** Whether to let a worker validate the changed configs now. They are validated again when they are applied. */
@@ -97,7 +98,15 @@ async function addConnectors(
     reachable.some(({ isRunning }) => isRunning) ? admin.connectors().catch(() => null) : null,
     readConnectorFiles(cluster, facts, admin),
   ]);
-  const plan = planConnectors({ cluster, deployed, ...files, host, env: options.env, toRemove, keepsSecrets: run.command === 'replace' });
+  const plan = planConnectors({
+    cluster,
+    deployed,
+    ...files,
+    host,
+    env: secretsOf(cluster, options.env),
+    toRemove,
+    keepsSecrets: run.command === 'replace',
+  });
   const installed = [...files.workers.values(), ...files.formerWorkers.values()].flatMap(({ certificates }) => certificates);
   const topicState = await readTopicState(observed, run, deployed, admin);
   const review = reviewConnectors({ cluster, deployed, toRemove, installed, isCreatedByFeature, ...topicState });

@@ -12,6 +12,7 @@ import { CONNECT, sinkGroupOf } from '../model/names.js';
 import { planSecretFiles, secretFilesOf, type FilesByWorker, type SecretFile } from '../model/secret-files.js';
 import { featureConnectorOf } from '../model/feature-connectors.js';
 import { isSink } from '../model/connector-type.js';
+import { secretsPlaceOf } from '../../../model/queries/secrets.js';
 
 export interface ConnectorPlanInputs {
   readonly cluster: Cluster;
@@ -122,14 +123,14 @@ function cleanupActions(host: HostName, files: ConnectorFiles, { cluster, deploy
     }));
 }
 
-function missingSecretError({ name, secretsEnv, secretFiles, position, positions }: Connector, key: string, { file }: Cluster): AppError {
+function missingSecretError({ name, secretsEnv, secretFiles, position, positions }: Connector, key: string, cluster: Cluster): AppError {
   const [variable, path = ''] = [secretsEnv[key], secretFiles[key]];
   const [problem, remedy] =
     variable === undefined
       ? [`The file ${path} does not exist or is still encrypted`, 'Create the file or correct its path']
-      : [`The environment variable ${variable} is not set`, `Set ${variable}`];
+      : [`The environment variable ${variable} is not set${secretsPlaceOf(cluster)}`, `Set ${variable}${secretsPlaceOf(cluster)}`];
   return new AppError('USAGE', `${problem}, and no reachable worker has the ${key} of connector ${name}.`, {
-    where: { file, ...(positions[key] ?? position) },
+    where: { file: cluster.file, ...(positions[key] ?? position) },
     todo: [`${remedy}, then run the same command again. Later runs do not need it.`],
   });
 }

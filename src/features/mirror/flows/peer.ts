@@ -113,7 +113,8 @@ export async function inventoriesMirroring({ file }: Pick<Cluster, 'file'>): Pro
   const names = await readdir(dirname(file)).catch(() => []);
   const others = names.filter((name) => /\.ya?ml$/.test(name) && name !== basename(file)).map((name) => join(dirname(file), name));
   const isMirroring = async (other: string): Promise<boolean> => {
-    if (!(await readFile(other, 'utf8')).includes(basename(file))) return false;
+    const text = await readFile(other, 'utf8');
+    if (!text.includes(basename(file)) && !text.includes('include')) return false;
     const { mirror } = (await loadInventory(other)).cluster;
     return mirror !== undefined && resolve(mirror.from) === resolve(file);
   };

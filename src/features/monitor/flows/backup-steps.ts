@@ -1,19 +1,19 @@
 // One backup and one off-site copy, each in a child process of the monitor.
-import { mkdir, readdir, readFile, statfs } from 'node:fs/promises';
+import { mkdir, statfs } from 'node:fs/promises';
 import { setPriority } from 'node:os';
-import { basename, dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { backup } from '../../backup/flows/backup.js';
 import { withDirectoryLock } from '../../backup/flows/backup/directory-lock.js';
 import { IncompleteBackupError, lostRecordLines } from '../../backup/flows/backup/summary.js';
 import { backupWriteError, listDirectory, withDiskReserve } from '../../backup/live/files.js';
 import { BACKUP_FEATURES } from '../../../registry/flows.js';
 import type { FlowOptions } from '../../../run/options.js';
-import { writeFileAtomically } from '../../../util/atomic-write.js';
 import { DAY_MS } from '../../../util/units.js';
 import { Restic } from '../live/restic.js';
 import type { Step } from '../live/steps.js';
 import { AppError } from '../../../errors/app-error.js';
 import { openBackup } from '../../backup/live/directory.js';
+import { saveInventory } from './save-inventory.js';
 
 const MAX_DEFAULT_RESERVE = 10e9;
 const VERIFY_CHECKSUMS_MS = 7 * DAY_MS;
@@ -66,14 +66,6 @@ export async function backUp({ backup: settings, creates }: Extract<Step, { kind
   );
   await saveInventory(options.inventory, join(dir, 'inventory'));
   return { missing: result.missing, lost: lostRecordLines(result) };
-}
-
-/** With its lock files, so that a rebuilt cluster gets the same software. */
-async function saveInventory(inventory: string, target: string): Promise<void> {
-  await mkdir(target, { recursive: true, mode: 0o700 });
-  const locks = (await readdir(dirname(inventory))).filter((name) => name.endsWith('.lock.json'));
-  for (const name of [basename(inventory), ...locks])
-    await writeFileAtomically(join(target, name), await readFile(join(dirname(inventory), name)), 0o600);
 }
 
 export async function copyOffSite(

@@ -103,7 +103,7 @@ export class MonitorContext {
 }
 
 /** @throws AppError USAGE */
-export function requireVariables(settings: MonitorSettings, env: NodeJS.ProcessEnv): void {
+export function requireVariables(settings: MonitorSettings, env: NodeJS.ProcessEnv, envFile: string | null = null): void {
   const isSet = (name: string): boolean => (env[name] ?? '') !== '';
   const ofRestic = settings.backup === null || settings.backup.restic === false ? [] : ['RESTIC_REPOSITORY', 'RESTIC_PASSWORD'];
   const unset = [
@@ -112,6 +112,6 @@ export function requireVariables(settings: MonitorSettings, env: NodeJS.ProcessE
   ].join(', ');
   if (unset !== '')
     throw new AppError('USAGE', `The monitor needs variables that are not set: ${unset}.`, {
-      todo: ['Export them, then run the same command again.'],
+      todo: [`${envFile === null ? 'Export them' : `Add them to ${envFile}`}, then run the same command again.`],
     });
 }

@@ -24,6 +24,8 @@ import { EMPTY_STATE, type StepError } from '../model/state.js';
 import { runDueJobs } from './backups.js';
 import { loadMonitored } from './check.js';
 import { MonitorContext, requireVariables } from './context.js';
+import { envFileVariablesOf, withEnvFileVariables } from '../live/variables.js';
+import { activeEnvFileOf } from '../../../model/queries/secrets.js';
 
 const STOP_MS = 40_000;
 /** Longer than the expiry of a backup's lock. */
@@ -50,8 +52,8 @@ export async function installMonitor(
   const { sink, signal } = options;
   const { cluster, settings } = await loadMonitored(options);
   const files = new MonitorFiles(options.inventory, options.env);
-  const available = { ...(await savedSecretsOf(files)), ...options.env };
-  requireVariables(settings, available);
+  const available = withEnvFileVariables({ ...(await savedSecretsOf(files)), ...options.env }, await envFileVariablesOf(cluster));
+  requireVariables(settings, available, activeEnvFileOf(cluster));
   const autostart = new Autostart(files);
   const startedBy = await autostart.choose();
   const hasOffSiteCopy = settings.backup !== null && settings.backup.restic !== false;
@@ -109,7 +111,8 @@ async function proveChecks(context: MonitorContext, cluster: Cluster, options: F
       context.program.env,
       pick(
         options.env,
-        one.hosts.flatMap(({ ssh }) => [ssh.passwordEnv, ssh.passphraseEnv]),
+        // The checks read an envFile themselves.
+        (activeEnvFileOf(one) === null ? one.hosts : []).flatMap(({ ssh }) => [ssh.passwordEnv, ssh.passphraseEnv]),
       ),
     );
     return withProgressMessage(options.sink, `Checking ${one.name} without this login's agent and variables`, () => context.check());

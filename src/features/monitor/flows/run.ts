@@ -12,6 +12,7 @@ import { receiverNameOf, type Receiver } from '../model/settings.js';
 import { configurationSchema, EMPTY_STATE, type Message } from '../model/state.js';
 import { resumeJob, runDueJobs } from './backups.js';
 import { MonitorContext, requireVariables } from './context.js';
+import { withEnvFileVariables } from '../live/variables.js';
 
 /** A receiver that keeps failing is tried less often, because a server may lock an account out. */
 const RETRY = { quickAttempts: 10, laterMs: 120_000 };
@@ -91,16 +92,17 @@ async function start({ inventory, isInstalled, log }: RunOptions, program: Progr
   const stored = await files.readState();
   if (stored === null && (await files.read('state.json')) !== '')
     log(`${files.path('state.json')} is damaged: open incidents will be reported again`);
-  const state = value === null ? stored : { ...EMPTY_STATE, ...stored, ...value };
+  const state = value === null ? stored : { ...EMPTY_STATE, ...stored, cluster: value.cluster, settings: value.settings };
   if (state === null) throw new AppError('USAGE', error?.message ?? '', { where: { file: inventory }, todo: [error?.remedy ?? ''] });
+  const env = withEnvFileVariables(program.env, value?.secrets ?? null);
   // An installed monitor goes on with its other receivers, and tells them.
-  if (!isInstalled) requireVariables(state.settings, program.env);
+  if (!isInstalled) requireVariables(state.settings, env, value?.envFile);
   if (!(await files.claim()))
     throw new AppError('LOCK_HELD', `A monitor of this inventory is running as process ${(await files.runningPid()) ?? '?'}.`, {
       todo: ['See "fams-ops monitor status".'],
     });
   log(`monitoring ${state.cluster} for ${state.settings.receivers.map(receiverNameOf).join(', ')}`);
-  return new MonitorContext({ ...state, failures: {} }, files, program, log);
+  return new MonitorContext({ ...state, failures: {} }, files, { ...program, env }, log);
 }
 
 const isStopping = ({ program }: MonitorContext): boolean => program.signal.aborted;

@@ -5,6 +5,8 @@ import type { FlowOptions } from '../../../run/options.js';
 import { send, sendHeartbeat } from '../live/send.js';
 import { killGroup, stepSchema, STOP_MS, type Step } from '../live/steps.js';
 import type { StepError } from '../model/state.js';
+import { envFileVariablesOf } from '../live/variables.js';
+import { activeEnvFileOf } from '../../../model/queries/secrets.js';
 
 export async function performStep(options: FlowOptions): Promise<{ readonly value: object } | { readonly error: StepError }> {
   const input = createInterface({ input: process.stdin });
@@ -23,7 +25,10 @@ export async function performStep(options: FlowOptions): Promise<{ readonly valu
     const errors = problems.filter(({ severity }) => severity === 'error').slice(0, 3);
     const details = [
       ...causes.map((cause) => cause.message),
-      ...errors.map((one) => `Line ${one.line}: ${one.path} ${one.message}. ${one.hint ?? ''}`),
+      ...errors.map(
+        (one) =>
+          `${one.file === options.inventory ? 'Line' : `${one.file}, line`} ${one.line}: ${one.path} ${one.message}. ${one.hint ?? ''}`,
+      ),
     ];
     const update =
       code === 'INVENTORY_INVALID' ? ["If the inventory is for a later release, update fams-ops on the monitor's machine."] : [];
@@ -41,7 +46,7 @@ async function perform(step: Step, options: FlowOptions): Promise<object> {
   switch (step.kind) {
     case 'settings': {
       const { cluster, settings } = await (await import('./check.js')).loadMonitored(options);
-      return { cluster: cluster.name, settings };
+      return { cluster: cluster.name, settings, envFile: activeEnvFileOf(cluster), secrets: await envFileVariablesOf(cluster) };
     }
     case 'check':
       return (await import('./check.js')).checkOnce(step.skip, options);

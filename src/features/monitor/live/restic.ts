@@ -20,11 +20,11 @@ const GO_STACK_TRACE = /^\S+\n\t\S+\.go:\d+.*/ms;
 const snapshotsSchema = z.array(z.object({ short_id: z.string(), tags: z.array(z.string()) })).nullable();
 
 /** restic runs in the backup's directory, so relative paths would mean something else. */
-export const resticVariablesOf = (env: NodeJS.ProcessEnv): Readonly<Record<string, string>> =>
+export const resticVariablesOf = (env: NodeJS.ProcessEnv, base = '.'): Readonly<Record<string, string>> =>
   Object.fromEntries(
     Object.entries(env).flatMap(([name, value = '']) => {
       const isPath = /_(FILE|DIR|CACERT|CREDENTIALS)$|^RESTIC_REPOSITORY$/.test(name) && !value.includes(':');
-      return isResticVariable(name) && value !== '' ? [[name, isPath ? resolve(value) : value]] : [];
+      return isResticVariable(name) && value !== '' ? [[name, isPath ? resolve(base, value) : value]] : [];
     }),
   );
 

@@ -142,7 +142,10 @@ export type Message = Readonly<z.infer<typeof messageSchema>>;
 export type Job = Readonly<z.infer<typeof jobSchema>>;
 export type MonitorState = Readonly<z.infer<typeof stateSchema>>;
 
-export const configurationSchema = stateSchema.pick({ cluster: true, settings: true });
+/** `secrets` are those of the envFile, and no part of the state. */
+export const configurationSchema = stateSchema
+  .pick({ cluster: true, settings: true })
+  .extend({ envFile: z.string().nullable().default(null), secrets: z.record(z.string(), z.string()).nullable().default(null) });
 
 /** `missing`: a later backup can complete it. */
 export const backupResultSchema = z.object({ missing: z.array(z.string()), lost: z.array(z.string()) });

@@ -48,10 +48,10 @@ function agentOf({ hop, credentials }: SshLoginContext): NamedAgent | null {
   return { path: abbreviateHomeDir(path, credentials.home), agent: new SshAgentClient(path) };
 }
 
-async function openWithoutPrompt({ hop, credentials: { keys, env } }: SshLoginContext, file: string): Promise<PrivateKeyLoadResult> {
+async function openWithoutPrompt({ hop, credentials: { keys, secrets } }: SshLoginContext, file: string): Promise<PrivateKeyLoadResult> {
   const opened = await keys.open(file);
   if (opened.kind !== 'locked' || hop.passphraseEnv === null) return opened;
-  const passphrase = env[hop.passphraseEnv];
+  const passphrase = secrets[hop.passphraseEnv];
   return passphrase === undefined ? opened : keys.unlock(file, `$${hop.passphraseEnv}`, () => Promise.resolve(passphrase));
 }
 
@@ -86,7 +86,7 @@ function* offerKey(context: SshLoginContext, path: string, opened: PrivateKeyLoa
       return;
     }
     case 'wrong-passphrase': {
-      const from = variable !== null && credentials.env[variable] !== undefined ? `in $${variable}` : 'you entered';
+      const from = variable !== null && credentials.secrets[variable] !== undefined ? `in $${variable}` : 'you entered';
       tried.push({ kind: 'key-locked', file, why: `could not be decrypted with the passphrase ${from}` });
       return;
     }

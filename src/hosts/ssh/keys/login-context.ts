@@ -11,6 +11,7 @@ import type { SshAgentClient } from './agent-client.js';
 export interface SshCredentials {
   readonly home: string;
   readonly env: NodeJS.ProcessEnv;
+  readonly secrets: NodeJS.ProcessEnv;
   readonly questions: Prompter;
   readonly keys: PrivateKeyCache;
   readonly passwords: PasswordCache;

@@ -13,9 +13,9 @@ const allowsPasswords = (context: SshLoginContext): boolean =>
 /** Tried after all keys. Uses the password from the environment if set, and otherwise prompts. */
 export async function* passwordAuthMethods(context: SshLoginContext): AsyncGenerator<AnyAuthMethod> {
   const { hop, tried } = context;
-  const { env, questions } = context.credentials;
+  const { secrets, questions } = context.credentials;
   const variable = hop.passwordEnv;
-  const fromEnv = variable === null ? undefined : env[variable];
+  const fromEnv = variable === null ? undefined : secrets[variable];
   if (!allowsPasswords(context)) return;
   if (fromEnv !== undefined) yield* offerPassword(context, fromEnv, `from $${String(variable)}`);
   else if (questions.interactive) yield* offerPromptedPasswords(context);

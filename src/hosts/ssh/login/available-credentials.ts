@@ -32,7 +32,11 @@ export interface AvailableCredentials {
 }
 
 /** Returns a per-host lookup. Key files and the agent are read only once across hosts. */
-export function createSshCredentialsLookup(env: NodeJS.ProcessEnv, questions: Prompter): (host: Host) => Promise<AvailableCredentials> {
+export function createSshCredentialsLookup(
+  env: NodeJS.ProcessEnv,
+  questions: Prompter,
+  secrets = env,
+): (host: Host) => Promise<AvailableCredentials> {
   const home = localHomeDir(env);
   const keys = new PrivateKeyCache();
   const hostKeys = new HostKeyVerifier(questions, false);
@@ -56,7 +60,7 @@ export function createSshCredentialsLookup(env: NodeJS.ProcessEnv, questions: Pr
       keysAreNamed: hop.identityFiles !== null,
       keys: await Promise.all(files),
       agent: agent && { keys: (await agent.keys()).length, failure: agent.failure ?? null },
-      password: passwordEnv === null ? null : { variable: passwordEnv, isSet: env[passwordEnv] !== undefined },
+      password: passwordEnv === null ? null : { variable: passwordEnv, isSet: secrets[passwordEnv] !== undefined },
       keyIsKnown: knownHosts === 'accept-new' || (await hostKeys.knownKeyTypes(hop)).length > 0,
     };
   };

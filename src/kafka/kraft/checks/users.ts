@@ -17,6 +17,7 @@ import { sumOf } from '../../../util/collections.js';
 import { suppliedPasswordsSource } from '../security/live/supplied-passwords.js';
 import { lostPasswordsSource } from '../security/live/lost-passwords.js';
 import { judgeLostPasswords } from './lost-passwords.js';
+import type { SecretScope } from '../../../model/queries/secrets.js';
 
 export const kafkaUsers = check({
   id: 'kafka.users',
@@ -50,7 +51,7 @@ export const kafkaUsers = check({
       ...cluster.users.flatMap((user) => [
         ...(lost.hostsByUser.has(user.name)
           ? []
-          : [judgeUser(user, state, passwords.get(user.name), applicationUsers.includes(user.name))]),
+          : [judgeUser(user, state, passwords.get(user.name), applicationUsers.includes(user.name), cluster)]),
         ...judgeCompetingQuotas(user, state, resolved),
       ]),
       ...departed.map((one) =>
@@ -77,6 +78,7 @@ function judgeUser(
   state: CredentialsAndAcls,
   password: SuppliedPasswordState | undefined,
   hasApplication: boolean,
+  cluster: SecretScope,
 ): Finding {
   const { name } = user;
   const target = `user ${name}`;
@@ -94,7 +96,7 @@ function judgeUser(
     const message = `has the quota ${describeQuota(currentQuotaOf(userPrincipalOf(user), state))}, but the inventory specifies ${describeQuota(user.quota ?? {})}`;
     return asDrift(warn(target, 1, message, remedy`Run ${ops.provision} to apply the quota from the inventory.`), { users: user });
   }
-  const credential = judgeCredential(user, state, password, hasApplication);
+  const credential = judgeCredential(user, state, password, hasApplication, cluster);
   // Upgrading fams-ops must not make a healthy cluster degraded.
   return mismatches > 0 && credential.status === 'ok' ? okFindingWithAdvice(target, mismatches, parts.join('; '), fix) : credential;
 }
@@ -104,6 +106,7 @@ function judgeCredential(
   state: CredentialsAndAcls,
   password: SuppliedPasswordState | undefined,
   hasApplication: boolean,
+  cluster: SecretScope,
 ): Finding {
   const [target, credential, exists] = [`user ${user.name}`, credentialOf(user), hasPassword(user.name, state)];
   // An application authenticates with its own certificate.
@@ -112,7 +115,7 @@ function judgeCredential(
     return okFindingWithAdvice(target, 0, 'has its ACLs but no password yet', fix);
   }
   if (credential.kind !== 'supplied-password') return ok(target, 0, 'ACLs match the inventory');
-  const source = describePasswordSource(credential.source);
+  const source = describePasswordSource(credential.source, cluster);
   const apply = remedy`Make sure that ${source} has the right password, then run ${conditional(ops.provision)}.`;
   if (!exists) return asDrift(warn(target, 1, 'has its ACLs but no password', apply), { users: user });
   if (password?.kind === 'differs') return asDrift(warn(target, 1, `the brokers reject the password from ${source}`, apply));

@@ -8,6 +8,7 @@ import { bucketOf, storagePropertiesOf } from '../../model/storage-properties.js
 import { s3SettingsOf } from '../../plan/launcher-files.js';
 import type { Job } from './job.js';
 import type { KafkaLogin } from './kafka-login.js';
+import { howToSetSecrets, secretsOf } from '../../../../model/queries/secrets.js';
 
 type Values = Readonly<Record<string, string>>;
 
@@ -46,11 +47,11 @@ export function storageSettings(cluster: Cluster, env: NodeJS.ProcessEnv): JobSe
   const properties = storagePropertiesOf(cluster);
   if (storage?.kind !== 's3') return { ...NONE, properties };
   const valueOf = (variable: string): string => {
-    const value = env[variable] ?? '';
+    const value = secretsOf(cluster, env)[variable] ?? '';
     if (value !== '') return value;
     throw new AppError('USAGE', `spark.storage needs ${variable}, which is not set here.`, {
       where: { file: cluster.file },
-      todo: [`Export ${variable}, then run the same command again.`],
+      todo: [`${howToSetSecrets(cluster, variable)}, then run the same command again.`],
     });
   };
   // Only for this bucket, so that the job can use others with other credentials.

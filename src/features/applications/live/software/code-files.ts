@@ -6,7 +6,7 @@ import { LOCAL_JARS_DIR, mainFileNameOf } from '../../model/bundles.js';
 import { isPython, usesJvm, type Program } from '../../model/settings.js';
 import { CodeTree, IGNORED, isVirtualEnvironment, reading, rejectedError, statOf, type CodeFile } from './code-tree.js';
 import { localStateOf } from './local-state.js';
-import { privateFileTest } from './private-files.js';
+import { privateFileTest, refuseEnvFile } from './private-files.js';
 import { importsIn } from './python-imports.js';
 
 export interface CodeContext {
@@ -49,6 +49,7 @@ export function codeFilesOf(
     if (!tree.has(path) && existsSync(localPath)) tree.add(path, localPath, isPrivate);
   }
   if (isPython(program) && !isDirectory) addImports(tree, dirname(main.path), mainFileNameOf(program));
+  if (cluster !== undefined) refuseEnvFile(tree.files.values(), cluster);
   return [...tree.files.values()].toSorted((a, b) => (a.path < b.path ? -1 : 1));
 }
 

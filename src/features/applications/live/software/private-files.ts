@@ -2,14 +2,25 @@
 import { existsSync, readFileSync, statSync, type BigIntStats } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Cluster } from '../../../../model/cluster.js';
-import { isSameFile, reading, type CodeFile } from './code-tree.js';
+import { isSameFile, reading, rejectedError, type CodeFile } from './code-tree.js';
 
 const PRIVATE_NAME = /\.env$|\.lock\.json$/;
-const PRIVATE_CONTENT = /^.{0,40}fams-ops client-config: user |^-----BEGIN OPENSSH PRIVATE KEY/s;
+const PRIVATE_CONTENT = /^.{0,40}fams-ops(?: client-config: |\.client-config": ")user |^-----BEGIN OPENSSH PRIVATE KEY/s;
 const MAX_CONFIG_BYTES = 64 << 10;
 
-const privatePathsOf = ({ file, hosts, users, schemaRegistry, mirror, connect }: Cluster): readonly (string | null | undefined)[] => [
+const privatePathsOf = ({
   file,
+  includes,
+  envFile,
+  hosts,
+  users,
+  schemaRegistry,
+  mirror,
+  connect,
+}: Cluster): readonly (string | null | undefined)[] => [
+  file,
+  ...(includes?.files ?? []),
+  envFile?.path,
   mirror?.from,
   schemaRegistry?.certificate,
   ...hosts.flatMap(({ ssh, tls }) => [ssh.identityFile, ssh.knownHostsFile, tls?.key]),
@@ -36,4 +47,16 @@ export function privateFileTest(cluster: Cluster, cacheDir?: string): (file: Cod
     if (PRIVATE_NAME.test(path) || keystores.includes(basename(path))) return true;
     return stats.isFile() && stats.size <= MAX_CONFIG_BYTES && PRIVATE_CONTENT.test(textOf(localPath));
   };
+}
+
+/** Unlike other private files, it is not uploaded even if `files` names it. @throws AppError */
+export function refuseEnvFile(files: Iterable<CodeFile>, { envFile }: Cluster): void {
+  for (const secrets of statsOf(envFile?.path))
+    for (const { localPath, stats } of files)
+      if (isSameFile(secrets, stats))
+        throw rejectedError(
+          'The envFile is never uploaded.',
+          localPath,
+          'Keep it out of "files", and pass the variables with "secretsEnv".',
+        );
 }

@@ -96,7 +96,7 @@ export const declaredAclsOf = ({ resolved }: MemberContext): MemberState['declar
 const suppliedPasswordHashesOf = ({ resolved, options }: MemberContext): ReadonlyMap<string, string | null> =>
   new Map(
     suppliedPasswordsOf(resolved.cluster).map(({ name, source }) => {
-      const password = readSuppliedPassword(source, options.env);
+      const password = readSuppliedPassword(source, resolved.cluster, options.env);
       return [name, typeof password === 'string' ? sha256(password) : null];
     }),
   );

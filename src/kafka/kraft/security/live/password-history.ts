@@ -71,7 +71,7 @@ export async function lookUpInPasswordHistory(
   const pending = suppliedPasswordsOf(resolved.cluster).flatMap(({ name, source }) => {
     const state = states.get(name);
     if (state?.kind !== 'differs' && state?.kind !== 'unknown') return [];
-    const password = readSuppliedPassword(source, env);
+    const password = readSuppliedPassword(source, resolved.cluster, env);
     return typeof password === 'string' ? [{ name, state, password }] : [];
   });
   if (pending.length === 0) return states;

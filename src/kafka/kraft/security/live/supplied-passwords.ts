@@ -11,13 +11,14 @@ import { KAFKA_COMPONENT, placedInstancesOf } from '../../../../model/queries/in
 import { describePasswordSource, suppliedPasswordsOf } from '../../../../model/queries/users.js';
 import type { ResolvedCluster } from '../../../../model/resolved.js';
 import { describeEncryptedSecret } from '../../../../util/encrypted-secrets.js';
+import { secretsOf, type SecretScope } from '../../../../model/queries/secrets.js';
 
 const MAX_BYTES = 64 << 10;
 const LOGIN_MS = 10_000;
 
-export function readSuppliedPassword(source: PasswordSource, env: NodeJS.ProcessEnv): string | UnusablePassword {
-  const password = 'variable' in source ? env[source.variable] : readPasswordFile(source.path);
-  const subject = describePasswordSource(source);
+export function readSuppliedPassword(source: PasswordSource, cluster: SecretScope, env: NodeJS.ProcessEnv): string | UnusablePassword {
+  const password = 'variable' in source ? secretsOf(cluster, env)[source.variable] : readPasswordFile(source.path);
+  const subject = describePasswordSource(source, cluster);
   if (password === undefined) return { kind: 'unavailable', reason: `${subject} is not set` };
   if (password === '') return { kind: 'invalid', reason: `${subject} is empty` };
   const form = typeof password === 'string' ? describeEncryptedSecret(password) : null;
@@ -66,7 +67,7 @@ export async function compareSuppliedPasswords(
     return { kind: 'unknown', reason, ...ending };
   };
   const states = suppliedPasswordsOf(resolved.cluster).map(async ({ name, source }) => {
-    const password = readSuppliedPassword(source, env);
+    const password = readSuppliedPassword(source, resolved.cluster, env);
     return [name, typeof password === 'string' ? await compare(name, password) : password] as const;
   });
   return new Map(await Promise.all(states));
