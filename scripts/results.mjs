@@ -349,12 +349,14 @@ export const RESULTS = {
   logs: {
     example: {
       component: 'kafka',
-      lines: [{ host: '192.168.1.1', line: '2026-11-22 21:00:00,000 INFO  ...' }],
+      lines: [{ host: '192.168.1.1', component: 'kafka', line: '2026-11-22 21:00:00,000 INFO  ...' }],
       truncated: false,
+      completeSince: null,
       hosts: [{ host: '192.168.1.1', lines: 1, error: null }],
     },
     notes: [
-      'With `-f`, each line is its own document, `{host, line}`, and `lines` is empty in the final document.',
+      'With `-f`, each line is its own document, `{host, component, line}`, and `lines` is empty in the final document.',
+      'In a search, `completeSince` is the time back to which all logs reach, and `truncated` is also true if `-n` left lines out.',
       'A line longer than 65,536 characters is cut and marked. `truncated` is true if all lines together would exceed 64 Mi characters.',
       "`error` says why a host's log could not be read.",
     ],

@@ -11,58 +11,75 @@ const CONTENT_SIZE = 0x08;
 /** Bit in an LZ4 block's size field that marks the block as uncompressed. */
 const UNCOMPRESSED_FLAG = 0x80000000;
 const MIN_MATCH = 4;
+/** Copies go in steps of this many bytes, and may pass their end. */
+const STEP = 16;
 
+/** Holds the frame, and after it the output. It is reused, because allocating it would take longer than filling it. */
+let work = Buffer.alloc(0);
+let view = new DataView(work.buffer);
+
+/** The result is valid only until the next call. */
 export function decompressLz4(bytes: Buffer, maxBytes: number): Buffer {
   const [flags = 0, sizes = 0] = bytes.subarray(4, 6);
   if (bytes.length < 7 || bytes.readUInt32LE() !== MAGIC) throw new MalformedDataError('not an LZ4 frame');
   const maxBlockBytes = 2 ** (8 + 2 * ((sizes >> 4) & 7));
-  let out = Buffer.alloc(0);
-  let end = 0;
+  reserve(bytes.length, 0);
+  const start = bytes.copy(work);
+  let end = start;
   for (let at = flags & CONTENT_SIZE ? 15 : 7; ;) {
     if (at + 4 > bytes.length) throw new MalformedDataError('truncated LZ4 frame');
     const size = bytes.readUInt32LE(at);
-    if (size === 0) return out.subarray(0, end);
+    if (size === 0) return work.subarray(start, end);
     const [from, to] = [at + 4, at + 4 + (size % UNCOMPRESSED_FLAG)];
     if (to > bytes.length) throw new MalformedDataError('truncated LZ4 block');
-    if (end + maxBlockBytes > out.length) out = growBuffer(out, end, Math.max(end + maxBlockBytes, 2 * end));
-    const block = bytes.subarray(from, to);
-    end = size >= UNCOMPRESSED_FLAG ? end + block.copy(out, end) : decompressBlock(block, out, end);
-    if (end > maxBytes) throw decompressionLimitError(maxBytes);
+    if (to - from > maxBlockBytes && size >= UNCOMPRESSED_FLAG) throw new MalformedDataError('LZ4 block out of bounds');
+    reserve(end + maxBlockBytes + STEP, end);
+    end = size >= UNCOMPRESSED_FLAG ? end + bytes.copy(work, end, from, to) : decompressBlock(from, to, start, end, end + maxBlockBytes);
+    if (end - start > maxBytes) throw decompressionLimitError(maxBytes);
     at = to + (flags & BLOCK_CHECKSUM ? 4 : 0);
   }
 }
 
-function growBuffer(bytes: Buffer, end: number, length: number): Buffer<ArrayBuffer> {
-  const larger = Buffer.alloc(length);
-  bytes.copy(larger, 0, 0, end);
-  return larger;
+function reserve(length: number, used: number): void {
+  if (length <= work.length) return;
+  const larger = Buffer.alloc(Math.max(length, 2 * used));
+  work.copy(larger, 0, 0, used);
+  [work, view] = [larger, new DataView(larger.buffer)];
 }
 
-/** Appends the block to `out` at `start`; matches may refer to earlier blocks. @returns the new end of the output */
-function decompressBlock(block: Buffer, out: Buffer, start: number): number {
-  let [at, end] = [0, start];
-  const next = (): number => {
-    const byte = block[at++];
-    if (byte === undefined) throw new MalformedDataError('truncated LZ4 sequence');
-    return byte;
-  };
-  const lengthFrom = (nibble: number): number => {
-    let length = nibble;
-    for (let byte = nibble === 15 ? 255 : 0; byte === 255; length += byte) byte = next();
-    return length;
-  };
-  while (at < block.length) {
-    const token = next();
-    const literals = lengthFrom(token >> 4);
-    if (at + literals > block.length || end + literals > out.length) throw new MalformedDataError('LZ4 literals out of bounds');
-    end += block.copy(out, end, at, at + literals);
+/** Matches may refer to earlier blocks, back to `start`. @returns the new end of the output, at most `limit` */
+function decompressBlock(from: number, to: number, start: number, outputAt: number, limit: number): number {
+  const data = view;
+  let at = from | 0;
+  let end = outputAt | 0;
+  while (at < to) {
+    const token = data.getUint8(at++);
+    let literals = token >> 4;
+    if (literals === 15) for (let byte = 255; byte === 255 && at <= to; literals += byte) byte = data.getUint8(at++);
+    if (at + literals > to || end + literals > limit) throw new MalformedDataError('LZ4 literals out of bounds');
+    copyInSteps(data, at, end, literals);
     at += literals;
+    end += literals;
     // The last sequence of an LZ4 block has only literals and no match.
-    if (at === block.length) break;
-    const distance = next() + 256 * next();
-    const match = lengthFrom(token & 15) + MIN_MATCH;
-    if (distance === 0 || distance > end || end + match > out.length) throw new MalformedDataError('LZ4 match out of bounds');
-    for (const to = end + match; end < to; end++) out[end] = out[end - distance] ?? 0;
+    if (at === to) break;
+    const distance = data.getUint16(at, true);
+    at += 2;
+    let match = (token & 15) + MIN_MATCH;
+    if ((token & 15) === 15) for (let byte = 255; byte === 255 && at <= to; match += byte) byte = data.getUint8(at++);
+    if (at > to) throw new MalformedDataError('truncated LZ4 sequence');
+    if (distance === 0 || distance > end - start || end + match > limit) throw new MalformedDataError('LZ4 match out of bounds');
+    if (distance >= 4) copyInSteps(data, end - distance, end, match);
+    else for (let i = end; i < end + match; i++) data.setUint8(i, data.getUint8(i - distance));
+    end += match;
   }
   return end;
+}
+
+function copyInSteps(data: DataView, from: number, to: number, length: number): void {
+  for (let i = 0; i < length; i += STEP) {
+    data.setInt32(to + i, data.getInt32(from + i, true), true);
+    data.setInt32(to + i + 4, data.getInt32(from + i + 4, true), true);
+    data.setInt32(to + i + 8, data.getInt32(from + i + 8, true), true);
+    data.setInt32(to + i + 12, data.getInt32(from + i + 12, true), true);
+  }
 }

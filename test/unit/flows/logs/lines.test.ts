@@ -1,7 +1,7 @@
 // Splitting a log stream into lines.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { TRUNCATION_SUFFIX, LogLineSplitter, MAX_LOG_LINE_LENGTH } from '../../../../src/flows/logs.js';
+import { TRUNCATION_SUFFIX, LogLineSplitter, MAX_LOG_LINE_LENGTH } from '../../../../src/flows/logs/lines.js';
 import { cpuTimer } from '../../../support/runner/cpu-time.js';
 
 function linesOf(chunks: readonly Uint8Array[]): string[] {
