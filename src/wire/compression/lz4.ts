@@ -13,17 +13,21 @@ const UNCOMPRESSED_FLAG = 0x80000000;
 const MIN_MATCH = 4;
 /** Copies go in steps of this many bytes, and may pass their end. */
 const STEP = 16;
+const MAX_KEPT_BYTES = 16 << 20;
 
 /** Holds the frame, and after it the output. It is reused, because allocating it would take longer than filling it. */
 let work = Buffer.alloc(0);
 let view = new DataView(work.buffer);
 
-/** The result is valid only until the next call. */
-export function decompressLz4(bytes: Buffer, maxBytes: number): Buffer {
+export const decompressLz4 = (bytes: Buffer, maxBytes: number): Buffer => Buffer.from(decompressLz4Transiently(bytes, maxBytes));
+
+/** The result is valid only until the next frame is decompressed. */
+function decompressLz4Transiently(bytes: Buffer, maxBytes: number): Buffer {
+  if (work.length > MAX_KEPT_BYTES) work = Buffer.alloc(0);
   const [flags = 0, sizes = 0] = bytes.subarray(4, 6);
   if (bytes.length < 7 || bytes.readUInt32LE() !== MAGIC) throw new MalformedDataError('not an LZ4 frame');
   const maxBlockBytes = 2 ** (8 + 2 * ((sizes >> 4) & 7));
-  reserve(bytes.length, 0);
+  reserve(bytes.length + STEP, 0);
   const start = bytes.copy(work);
   let end = start;
   for (let at = flags & CONTENT_SIZE ? 15 : 7; ;) {
@@ -75,6 +79,7 @@ function decompressBlock(from: number, to: number, start: number, outputAt: numb
   return end;
 }
 
+/** The ranges may overlap if they are at least four bytes apart. */
 function copyInSteps(data: DataView, from: number, to: number, length: number): void {
   for (let i = 0; i < length; i += STEP) {
     data.setInt32(to + i, data.getInt32(from + i, true), true);
