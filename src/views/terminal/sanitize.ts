@@ -7,7 +7,11 @@ const REPLACEMENT = '\ufffd';
  * Control characters (C0 including ESC, CR and backspace, DEL, C1), format characters (bidi, zero width, tags), lone surrogates, Unicode
  * line separators and other invisible characters. Excludes tab, line feed and variation selectors, which emoji need.
  */
-const UNSAFE = /(?![\t\n\ufe00-\ufe0f\u{e0100}-\u{e01ef}])[\p{Cc}\p{Cf}\p{Cs}\p{Default_Ignorable_Code_Point}\u2028\u2029]/gu;
+const INVISIBLE = String.raw`(?![\t\n\ufe00-\ufe0f\u{e0100}-\u{e01ef}])[\p{Cc}\p{Cf}\p{Cs}\p{Default_Ignorable_Code_Point}\u2028\u2029]`;
+const ARABIC_OR_INDIC = String.raw`[\u0620-\u06d5\u06ee-\u06ff\u0900-\u0dff]`;
+/** A zero-width joiner or non-joiner is part of the spelling next to an Arabic or Indic letter, and between two emoji. */
+const JOINER = String.raw`(?<=${ARABIC_OR_INDIC})[\u200c\u200d]|[\u200c\u200d]${ARABIC_OR_INDIC}|(?<=[\p{ExtPict}\p{EMod}]\ufe0f?)\u200d\p{ExtPict}`;
+const UNSAFE = new RegExp(`(?!${JOINER})${INVISIBLE}`, 'gu');
 
 /** Sanitizes multi-line text. The number of characters stays the same, except that CRLF becomes LF. */
 export const sanitizeForTerminal = (text: string): string => text.replaceAll('\r\n', '\n').replace(UNSAFE, REPLACEMENT);

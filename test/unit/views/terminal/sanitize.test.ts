@@ -50,11 +50,17 @@ describe('untrusted text on a terminal', () => {
     expect(sanitizeLine('a\nb\tc')).toBe('a\ufffdb c');
   });
 
+  it('keeps a joiner only where it is part of the spelling', () => {
+    for (const text of ['می\u200cخواهم', 'PDF\u200cها', 'क्\u200dष', '👩🏽\u200d💻', '🏳\ufe0f\u200d🌈', '👨\u200d👩\u200d👧'])
+      expect(sanitizeLine(text)).toBe(text);
+    expect(sanitizeLine('ی\u200c\u200c 👩\u200da é\u200d')).toBe('ی\u200c\ufffd 👩\ufffda é\ufffd');
+  });
+
   it('is safe for any input', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 0xffff })), (units) => {
         const text = String.fromCharCode(...units);
-        expect(sanitizeForTerminal(text)).not.toMatch(DANGEROUS);
+        expect(sanitizeForTerminal(text).replace(/(?<=[^ -~])[\u200c\u200d]|[\u200c\u200d](?=[^ -~])/g, '')).not.toMatch(DANGEROUS);
         expect(wellFormed(sanitizeForTerminal(text))).toBe(true);
         expect(sanitizeForTerminal(sanitizeForTerminal(text))).toBe(sanitizeForTerminal(text));
       }),
