@@ -138,7 +138,13 @@ describe.skipIf(!available.ok).each(GENERATIONS)('backup and restore with $name'
       after(recreate('copy'), 'each batch is flushed', () => write('copy')),
     ];
     const oneByOne = (topic: string): Promise<undefined> => {
-      const settings = ['request.required.acks=-1', 'linger.ms=0', 'batch.num.messages=1', 'max.in.flight=1'].flatMap((one) => ['-X', one]);
+      const settings = [
+        'request.required.acks=-1',
+        'linger.ms=0',
+        'batch.num.messages=1',
+        'max.in.flight=1',
+        'socket.nagle.disable=true',
+      ].flatMap((one) => ['-X', one]);
       return shell(`head -n ${SINGLE_RECORDS} records | "$@"`, ...kcat, '-P', '-t', topic, '-p', '0', ...settings);
     };
     printFigures(`kcat writes ${title}`, await runInterleaved(compare(produce), ROUNDS));
