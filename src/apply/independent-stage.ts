@@ -1,10 +1,11 @@
 // Applies a stage whose components neither wait for each other nor fail together.
-import { AppError, toAppError } from '../errors/app-error.js';
+import { AppError, errorReasonOf, toAppError } from '../errors/app-error.js';
 import type { ComponentName } from '../model/cluster.js';
-import type { Stage } from '../model/plan/action.js';
+import type { Action, ReadinessGateRef, Revert, Stage } from '../model/plan/action.js';
 import { applicationNameOf, isApplication } from '../model/queries/applications.js';
+import { placedInstancesOf } from '../model/queries/instances.js';
 import type { ApplyContext } from './context.js';
-import { waitForReadinessGate } from './gates.js';
+import { waitForReadinessGate, waitUntilSafeToStop } from './gates.js';
 import type { ActionResultCollector } from './ledger.js';
 import { runActions } from './run-actions.js';
 import { interruptedRunError } from './wait.js';
@@ -29,10 +30,59 @@ export async function applyIndependently(stage: Stage, context: ApplyContext, le
   });
 }
 
+/** Other errors, such as an unreachable host or a refusal, say nothing about the new version. */
+const VERSION_FAILURES: readonly AppError['code'][] = ['SERVICE_FAILED', 'GATE_TIMEOUT'];
+
 async function applyComponent(component: ComponentName, stage: Stage, context: ApplyContext, ledger: ActionResultCollector): Promise<void> {
-  const own = stage.actions.filter((action) => action.component === component);
-  const starts = own.filter(({ kind }) => kind === 'service-start' || kind === 'service-restart');
-  for (const action of starts) await runActions([action], context, ledger);
-  for (const gate of stage.after.filter((one) => one.component === component)) await waitForReadinessGate(gate, context);
-  for (const action of own.filter((one) => !starts.includes(one))) await runActions([action], context, ledger);
+  for (const action of stage.actions.filter((one) => one.component === component)) {
+    try {
+      const gates = stage.after.filter((gate) => gate.component === component && gate.hosts.includes(action.host));
+      await applyGuarded(action, gates, context, ledger);
+    } catch (thrown) {
+      const error = toAppError(thrown);
+      const reverts = (stage.reverts ?? []).filter((one) => one.action.component === component);
+      if (reverts.length === 0 || !VERSION_FAILURES.includes(error.code)) throw error;
+      // The failed instance goes first, so that it is ready again before another one stops.
+      const ordered = reverts.toSorted((a, b) => Number(b.action.host === action.host) - Number(a.action.host === action.host));
+      throw error.withTodo(await revert(ordered, error, context, ledger));
+    }
+  }
+}
+
+/** @param gates they follow a start or a restart */
+async function applyGuarded(
+  action: Action,
+  gates: readonly ReadinessGateRef[],
+  context: ApplyContext,
+  ledger: ActionResultCollector,
+): Promise<void> {
+  const stops = action.kind === 'service-restart' || action.kind === 'service-stop';
+  if (stops && placedInstancesOf(context.resolved, action.component).length > 1) await waitUntilSafeToStop(action, context);
+  if (context.signal.aborted) throw interruptedRunError(`before changing ${action.host}`);
+  await runActions([action], context, ledger);
+  if (action.kind === 'service-start' || action.kind === 'service-restart')
+    for (const gate of gates) await waitForReadinessGate(gate, context);
+}
+
+/** @returns the outcome, for the error's remedies */
+async function revert(
+  reverts: readonly Revert[],
+  { message }: AppError,
+  context: ApplyContext,
+  ledger: ActionResultCollector,
+): Promise<string> {
+  const problems: string[] = [];
+  const attempt = (host: string, work: () => Promise<void>): Promise<void> =>
+    work().catch((error: unknown) => void problems.push(`on ${host}: ${errorReasonOf(error)}`));
+  const due: Action[] = [];
+  for (const { action, then } of reverts)
+    await attempt(action.host, async () => {
+      const [outcome] = await runActions([{ ...action, cause: message }], context, ledger);
+      if (outcome?.result === 'changed') due.push(then);
+    });
+  for (const action of due)
+    await attempt(action.host, () => applyGuarded(action, [{ component: action.component, hosts: [action.host] }], context, ledger));
+  return problems.length === 0
+    ? 'The update was stopped, and no instance runs the new version.'
+    : `Going back to the previous version has failed ${problems.join('; ')}. Run "fams-ops verify".`;
 }

@@ -11,7 +11,11 @@ import type { ActionResultCollector } from './ledger.js';
  * @param actions consecutive actions of the same kind on the same host
  * @throws AppError of the first failed action
  */
-export async function runActions(actions: readonly Action[], context: ApplyContext, ledger: ActionResultCollector): Promise<void> {
+export async function runActions(
+  actions: readonly Action[],
+  context: ApplyContext,
+  ledger: ActionResultCollector,
+): Promise<readonly ExecutorResult[]> {
   ledger.recordStart(actions);
   const began = context.clock.now();
   const outcomes = await execute(actions, context);
@@ -27,6 +31,7 @@ export async function runActions(actions: readonly Action[], context: ApplyConte
     if (error !== undefined) reported.add(error);
   }
   if (failure !== undefined) throw failure;
+  return outcomes;
 }
 
 function execute(actions: readonly Action[], context: ApplyContext): Promise<readonly ExecutorResult[]> {

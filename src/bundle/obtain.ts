@@ -56,6 +56,8 @@ export interface SoftwareSource {
   readonly obtain: (options: ObtainBundleOptions) => Promise<Bundle>;
   /** Built from files that the user edits at any time, so read-only commands treat an invalid one as missing. */
   readonly isUserDefined?: boolean;
+  /** The component whose code it is. Hosts get that file by file, so an inventory needs no archive of it. */
+  readonly codeOf?: string;
   /** The size of the jars in the release's lock file, if it has one. Needs no download. */
   readonly pinnedBytes?: (lockDir: string) => Promise<number | undefined>;
   /** What its lock file lists, for the SBOM. */

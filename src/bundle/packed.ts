@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { writeFileAtomically } from '../util/atomic-write.js';
 import { sumOf } from '../util/collections.js';
-import type { TarFile } from './archive/tarball.js';
+import type { StreamedTarFile, TarFile } from './archive/tarball.js';
 import { withTempDirectory } from './cache.js';
 import { notCachedError } from './errors.js';
 import { hashFile, readStatFingerprint } from './file-hash.js';
@@ -61,7 +61,7 @@ export async function findPacked(packed: PackedBundle, cacheDir: string): Promis
 }
 
 /** @throws AppError BUNDLE_MISSING if the cache is not writable */
-export function storePacked(packed: PackedBundle, files: readonly TarFile[], cacheDir: string): Promise<Bundle> {
+export function storePacked(packed: PackedBundle, files: readonly (TarFile | StreamedTarFile)[], cacheDir: string): Promise<Bundle> {
   const archive = archiveOf(packed, cacheDir);
   return withTempDirectory(cacheDir, async (dir) => {
     const { writeTarball } = await import('./archive/tarball.js');

@@ -54,7 +54,7 @@ async function checkHosts(cluster: Cluster, connections: HostConnections, option
 
 /** Identifies the local bundles, so that host.software knows which files are managed. Invalid archives are left to `provision`. */
 const localSoftware = (cluster: Cluster, options: FlowOptions): Promise<SoftwareBundleIds> =>
-  identifySoftwareBundles(cluster, new Map(), options).catch((error: unknown) => {
+  identifySoftwareBundles(cluster, new Map(), { ...options, comparesCodeOf: 'all' }).catch((error: unknown) => {
     if (error instanceof AppError && error.code === 'BUNDLE_REFUSED') return declaredSoftwareVersions(cluster);
     throw error;
   });

@@ -54,7 +54,9 @@ const FEATURE_DEADLINE_MS = 5000;
 export async function status(options: FlowOptions): Promise<Outcome<StatusResult>> {
   const { cluster } = await loadInventory(options.inventory);
   return withConnections(cluster, options, async (connections) => {
-    const observed = await withProgressMessage(options.sink, 'Inspecting hosts', () => observeCluster(cluster, connections, null, options));
+    const observed = await withProgressMessage(options.sink, 'Inspecting hosts', () =>
+      observeCluster(cluster, connections, null, { ...options, comparesCodeOf: 'all' }),
+    );
     const { facts, factErrors, resolved } = observed;
     const services = resolved.placed.map((placed): ServiceStatus => {
       const { instance } = placed;

@@ -12,6 +12,7 @@ export {
   resolveKafkaVersion,
   SUPPORTED_VERSIONS_HINT,
 } from './generations.js';
+export { CONTROLLER } from './kraft/controller-spec.js';
 export { advertisedClientEndpoints, certificateBootstrapServers, clientPortKey, INTERNAL_LISTENER } from './kraft/config/listeners.js';
 export { findDamagedKraftFiles, hasForeignMetaProperties, quorumStatePath, type RepairMethod } from './kraft/damaged-files.js';
 export { formerHostnames } from './kraft/quorum/replaced-hosts.js';

@@ -29,6 +29,7 @@ export type WorkloadImpactKind =
   | 'records-missed'
   | 'standby-incomplete'
   | 'records-lost'
+  | 'application-reduced'
   | 'application-stopped'
   | 'application-absent'
   | 'application-unstable'

@@ -88,6 +88,6 @@ export function withoutRoles(cluster: Cluster, roles: Unprovisioned['roles']): C
     const left = host.roles.filter((role) => dropped?.includes(role) !== true);
     return dropped !== undefined && left.length === 0 ? [] : [{ ...host, roles: left }];
   });
-  const applications = cluster.applications?.filter((application) => hosts.some(({ name }) => name === application.host));
+  const applications = cluster.applications?.filter((one) => hosts.some(({ name }) => (one.hosts ?? [one.host]).includes(name)));
   return { ...cluster, hosts, ...(applications !== undefined && { applications }) };
 }

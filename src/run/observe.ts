@@ -54,7 +54,7 @@ export const observeCluster = (
 
 /** Like `observeCluster`, but leaves the Kafka metadata to the health checks, so that their timeouts overlap if Kafka hangs. */
 export const observeWithoutMetadata = async (reads: ClusterReadCache, options: FlowOptions): Promise<ClusterReadCache> =>
-  (await resolveHosts(reads, resolveInputsOf(reads.resolved.cluster, null, options))).reads;
+  (await resolveHosts(reads, resolveInputsOf(reads.resolved.cluster, null, { comparesCodeOf: 'all', ...options }))).reads;
 
 /** Resolves another description of the same cluster, with the facts that have been read. */
 export const resolveAgain = async (reads: ClusterReadCache, cluster: Cluster, bundles: SoftwareBundleIds): Promise<ClusterReadCache> =>

@@ -16,6 +16,8 @@ export interface FlowOptions extends ClientCaPolicy {
   readonly newSecret?: boolean;
   /** When to rotate the CA; defaults to `kept` (never). */
   readonly caRotation?: CaRotationPolicy;
+  /** The applications whose local code is compared with what the hosts have. That of the others is not read. */
+  readonly comparesCodeOf?: 'all' | readonly string[];
   readonly questions: Prompter;
   readonly sink: EventSink;
   /** Aborts on the first Ctrl-C. */

@@ -54,6 +54,8 @@ export interface CommandRunSpec {
   /** The tier whose software the command installs, or null for none. */
   readonly installs: DeploymentTier | null;
   readonly only?: Run['only'];
+  /** Set if a command that installs nothing needs to know whether an application's code has changed. */
+  readonly comparesCode?: boolean;
   /** Runs before connecting to any host; throws to reject the command. */
   readonly validate?: (cluster: Cluster) => void | Promise<void>;
   readonly hostPolicy: UnreachableHostPolicy;
@@ -82,10 +84,11 @@ export const REAL_DEPENDENCIES: ApplyDependencies = {
  * @throws AppError for an invalid inventory (exit 2), an unreachable host (exit 4) or unavailable software, or any error from `work`
  */
 export async function withCommandRun<R>(
-  { command, subject = [], installs, only, validate, hostPolicy, readAhead }: CommandRunSpec,
-  options: FlowOptions,
+  { command, subject = [], installs, only, comparesCode = installs !== null, validate, hostPolicy, readAhead }: CommandRunSpec,
+  given: FlowOptions,
   work: (run: Run) => Promise<R>,
 ): Promise<R> {
+  const options: FlowOptions = { ...given, comparesCodeOf: comparesCode ? (only ?? 'all') : [] };
   const appliesInventory = command === 'provision' || command === 'launch';
   const { cluster, warnings } = await loadInventory(options.inventory).catch(async (error: unknown) => {
     throw appliesInventory ? await explainInvalidInventory(error, options) : error;

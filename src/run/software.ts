@@ -29,6 +29,8 @@ const IDENTIFY: Loader<SoftwareArchiveIdentity> = (source, options) => (source.i
 const IDENTIFY_PINNED: Loader<SoftwareArchiveIdentity | undefined> = async (source, options) =>
   (source.identify ?? source.pinnedIdentity)?.(options);
 
+const isCode = (name: string, cluster: Cluster): boolean => findSource(name, cluster)?.codeOf !== undefined;
+
 const fromCacheOnly = (options: FlowOptions): FlowOptions => ({ ...options, offline: true, sink: () => undefined });
 
 /** The software of a command that installs it. An archive that is not cached is fetched only once a host turns out to lack it. */
@@ -36,6 +38,7 @@ export class SoftwareSupply {
   /** The archives on this machine. Grows with `fetchLacking`. */
   readonly bundles: Record<string, Bundle> = {};
   private readonly cluster: Cluster;
+  private readonly code: Record<string, SoftwareArchiveIdentity> = {};
   private readonly deferred = new Map<string, SoftwareArchiveIdentity>();
 
   private readonly isDeployed: (component: ComponentName) => boolean;
@@ -59,7 +62,7 @@ export class SoftwareSupply {
   }
 
   get identities(): SoftwareBundleIds {
-    return { ...Object.fromEntries(this.deferred), ...this.bundles };
+    return { ...Object.fromEntries(this.deferred), ...this.code, ...this.bundles };
   }
 
   /** @returns whether anything was fetched @throws AppError BUNDLE_MISSING or BUNDLE_REFUSED */
@@ -76,6 +79,10 @@ export class SoftwareSupply {
   }
 
   private async fetchOrDefer(name: string, options: FlowOptions): Promise<void> {
+    if (isCode(name, this.cluster)) {
+      this.code[name] = await obtain(IDENTIFY, name, this.cluster, options);
+      return;
+    }
     const identity = await obtain(IDENTIFY_PINNED, name, this.cluster, fromCacheOnly(options));
     if (identity === undefined) return this.fetch(name, options);
     try {
@@ -99,6 +106,10 @@ export async function obtainSoftware(cluster: Cluster, tier: DeploymentTier | nu
   const bundles: Record<string, Bundle> = {};
   // Sequential, because two Maven processes would block on each other's locks.
   for (const name of softwareNames(resolveClusterFromInventory(cluster), tier)) {
+    if (isCode(name, cluster)) {
+      await obtain(IDENTIFY, name, cluster, options);
+      continue;
+    }
     const bundle = await obtain(OBTAIN, name, cluster, options);
     requireConnector(bundle, cluster);
     bundles[name] = bundle;
@@ -124,7 +135,7 @@ export async function findMissingSoftware(
   const missing = new Map<string, AppError>();
   for (const name of softwareNames(resolveClusterFromInventory(cluster), tier)) {
     try {
-      await obtain(OBTAIN, name, cluster, fromCacheOnly(options));
+      await obtain(isCode(name, cluster) ? IDENTIFY : OBTAIN, name, cluster, fromCacheOnly(options));
     } catch (error) {
       if (!(error instanceof AppError)) throw error;
       missing.set(name, error);
@@ -218,28 +229,25 @@ export async function identifySoftwareBundles(
 ): Promise<SoftwareBundleIds> {
   const declared = declaredSoftwareVersions(cluster);
   const names = softwareNames(resolveClusterFromInventory(cluster), null).filter((name) => identified[name] === undefined);
-  const identities = names.map(async (name): Promise<readonly (readonly [string, SoftwareArchiveIdentity])[]> => {
-    try {
-      return [[name, await obtain(IDENTIFY, name, cluster, fromCacheOnly(options))]];
-    } catch (error) {
-      const tolerated = findSource(name, cluster)?.isUserDefined === true ? ['BUNDLE_MISSING', 'BUNDLE_REFUSED'] : ['BUNDLE_MISSING'];
+  const { comparesCodeOf = [] } = options;
+  const asInstalled = async (name: string): Promise<SoftwareArchiveIdentity | undefined> => {
+    const identity = declared[name];
+    const unpackedBytes = await pinnedBytesOfSoftware(name, cluster);
+    const digest = mostFrequent(digestsOf(name, resolveClusterFromInventory(cluster), facts)) ?? '';
+    return identity && { ...identity, ...(unpackedBytes !== undefined && { unpackedBytes }), digest };
+  };
+  const identify = async (name: string): Promise<SoftwareArchiveIdentity | undefined> => {
+    const { codeOf, isUserDefined = false } = findSource(name, cluster) ?? {};
+    if (codeOf !== undefined && comparesCodeOf !== 'all' && !comparesCodeOf.includes(codeOf)) return asInstalled(name);
+    return obtain(IDENTIFY, name, cluster, fromCacheOnly(options)).catch((error: unknown) => {
+      const tolerated = isUserDefined ? ['BUNDLE_MISSING', 'BUNDLE_REFUSED'] : ['BUNDLE_MISSING'];
       if (!(error instanceof AppError) || !tolerated.includes(error.code)) throw error;
-      const identity = declared[name];
-      if (identity === undefined) return [];
-      const unpackedBytes = await pinnedBytesOfSoftware(name, cluster);
-      return [
-        [
-          name,
-          {
-            ...identity,
-            ...(unpackedBytes !== undefined && { unpackedBytes }),
-            digest: mostFrequent(digestsOf(name, resolveClusterFromInventory(cluster), facts)) ?? '',
-          },
-        ],
-      ];
-    }
-  });
-  return { ...declared, ...Object.fromEntries((await Promise.all(identities)).flat()), ...identified };
+      return asInstalled(name);
+    });
+  };
+  const identities = await Promise.all(names.map(async (name) => ({ name, identity: await identify(name) })));
+  const found = identities.flatMap(({ name, identity }) => (identity === undefined ? [] : [[name, identity] as const]));
+  return { ...declared, ...Object.fromEntries(found), ...identified };
 }
 
 function digestsOf(name: string, { placed }: ResolvedCluster, facts: FactsByHost): readonly string[] {

@@ -7,6 +7,7 @@ import { healthVerdictOf } from './verdict.js';
 
 const STATE_CHECK = 'application.state';
 
+/** One instance. */
 export interface NamedApplication {
   readonly name: string;
   /** Null if it belongs on no host, as after its removal from the inventory. */
@@ -14,10 +15,10 @@ export interface NamedApplication {
 }
 
 export const namedApplicationsOf = (only: readonly ComponentName[], { hosts }: Cluster): readonly NamedApplication[] =>
-  only.map((component) => ({
-    name: applicationNameOf(component),
-    host: hosts.find(({ roles }) => roles.includes(component))?.name ?? null,
-  }));
+  only.flatMap((component) => {
+    const own = hosts.filter(({ roles }) => roles.includes(component)).map(({ name }) => name);
+    return (own.length === 0 ? [null] : own).map((host) => ({ name: applicationNameOf(component), host }));
+  });
 
 /** If its state could not be read, the target is its host or the cluster. */
 const isAbout = ({ id, target }: CheckReport, { name, host }: NamedApplication): boolean =>

@@ -1,6 +1,10 @@
 # application-files.sh BASE COMPONENT VERB [REASON]: changes the files of an application, and prints `changed` or `failed REASON`.
 #   retry       lets the next start try the installed version again
 #   reject      ends the version on trial, so that the supervisor starts the previous one
+#   pin         keeps the running version at every start. With REASON `resumed`, the version to go back to stays that of the earlier update
+#   unpin       lets the next start run the installed version
+#   revert      pins the version from before the update, for REASON. Prints `ok` if no other one is running
+#   commit      forgets the version from before the update
 #   uninstall   removes the stopped application, except for its logs, what it has written, and its checkpoint with the records of it
 # requires: application-data
 base=$1
@@ -33,14 +37,37 @@ reject() {
   if [ -n "$launcher" ]; then kill -TERM "$launcher"; else sh "$base/bin/service.sh" start "$base" "$component"; fi
 }
 
+put() { printf '%s\n' "$2" >"$1.new" && mv -f "$1.new" "$1"; }
+running() { basename "$(readlink "$run.current")"; }
+
+pin() {
+  [ "$1" = resumed ] || rm -f "$run.previous" || return 1
+  put "$run.pinned" "$(head -n 1 "$run.pinned" 2>/dev/null || running)"
+}
+
+unpin() {
+  [ -e "$run.pinned" ] || return 0
+  [ -e "$run.previous" ] || put "$run.previous" "$(head -n 1 "$run.pinned")" || return 1
+  rm -f "$run.pinned"
+}
+
+revert() {
+  version=$(head -n 1 "$run.previous" 2>/dev/null || head -n 1 "$run.pinned" 2>/dev/null) || { echo ok && return 0; }
+  put "$run.pinned" "$version
+$1" && rm -f "$run.previous" || return 1
+  [ "$version" != "$(running)" ] || echo ok
+}
+
 change() {
   case $1 in
     retry) rm -f "$run.rejected" "$run.trial" ;;
     reject) reject "$2" ;;
+    pin | unpin | revert) "$@" ;;
+    commit) rm -f "$run.previous" ;;
     uninstall) uninstall ;;
   esac
 }
 
 shift 2
 problem=$(change "$@" 2>&1) || { printf 'failed %s\n' "$(printf %s "$problem" | tr '\n' ' ')" && exit 0; }
-echo changed
+if [ "$1 $problem" = 'revert ok' ]; then echo ok; else echo changed; fi

@@ -25,12 +25,13 @@ is_unchanged() { [ -L "$1$2" ] || [ -d "$1$2" ] || has_bundle_mtime "$1" "$2"; }
 
 has_changed_code() { [ -d "$1/code" ] && [ "$(mtimes "$1/code" | grep -cvx "$bundle_mtime")" -gt 0 ]; }
 
-names_sum() (cd "$1" && find . | LC_ALL=C sort | sha256sum)
+names_sum() (cd "$1" && find . -name __pycache__ -prune -o -print | LC_ALL=C sort | sha256sum)
 
-# is_intact_library VERSION PATH: spares each_written, which starts processes for each entry, the thousands of a node_modules.
-is_intact_library() {
-  case $2 in */node_modules/* | */node_modules) ;; *) return 1 ;; esac
-  [ -d "$1/shipped$2" ] && [ "$(names_sum "$1$2")" = "$(names_sum "$1/shipped$2")" ] && [ "$(mtimes "$1$2" | grep -cvx "$bundle_mtime")" -eq 0 ]
+# is_intact VERSION PATH TEST: spares each_written, which starts a process for each directory, the thousands of a large project.
+is_intact() {
+  case $2 in /code | */node_modules/* | */node_modules) ;; *) return 1 ;; esac
+  [ -d "$1/shipped$2" ] && [ "$(names_sum "$1$2")" = "$(names_sum "$1/shipped$2")" ] || return 1
+  [ "$3" = is_shipped ] || [ "$(mtimes "$1$2" | grep -cvx "$bundle_mtime")" -eq 0 ]
 }
 
 # each_written VERSION TEST COMMAND TARGET [DIR]: runs `COMMAND VERSION/PATH TARGET/PATH` for each topmost entry that fails TEST.
@@ -46,7 +47,7 @@ each_written() (
     esac
     if [ "$path" != /code ] && ! "$2" "$1" "$path"; then
       "$3" "$entry" "$4$path" || exit 1
-    elif is_directory "$entry" && ! is_intact_library "$1" "$path"; then
+    elif is_directory "$entry" && ! is_intact "$1" "$path" "$2"; then
       each_written "$1" "$2" "$3" "$4" "$path" || exit 1
     fi
   done

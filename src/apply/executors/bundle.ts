@@ -8,7 +8,7 @@ import { sequentialExecutor, type LocalBundleArchive, type ExecutorResult, type 
 import { runScriptStep } from './script-results.js';
 import { tryJava } from '../../hosts/java-trial.js';
 
-const UNPACK_MS = 600_000;
+export const UNPACK_MS = 600_000;
 /** Time without progress after which an upload fails. */
 const STALL_MS = 60_000;
 /** Time without progress after which a host-to-host transfer falls back to a direct upload. */
@@ -20,7 +20,7 @@ const OTHER_JAVA = "Set java.bundle to an archive for this host's distribution, 
 
 export const bundleExecutor = sequentialExecutor<'bundle', ExecutorContext>(installBundle);
 
-async function installBundle(action: ActionOfKind<'bundle'>, context: ExecutorContext): Promise<ExecutorResult> {
+export async function installBundle(action: ActionOfKind<'bundle'>, context: ExecutorContext): Promise<ExecutorResult> {
   const installed = await uploadAndUnpack(action, context);
   if (installed.result === 'failed') return installed;
   for (const trial of action.javaTrials ?? []) {
@@ -54,7 +54,12 @@ async function uploadAndUnpack(action: ActionOfKind<'bundle'>, context: Executor
   });
 }
 
-async function transfer(use: SoftwareInstallPaths, to: string, archive: LocalBundleArchive, context: ExecutorContext): Promise<void> {
+export async function transfer(
+  use: SoftwareInstallPaths,
+  to: string,
+  archive: LocalBundleArchive,
+  context: ExecutorContext,
+): Promise<void> {
   const { session, signal, sharing, onBytes } = context;
   const { sha256, bytes } = archive;
   const { directory } = use.bundle;
@@ -86,7 +91,7 @@ async function unpack(action: ActionOfKind<'bundle'>, remote: string, sha256: st
   const { bundle, dir, record, digestFile } = action.use;
   const java = action.javaTrials === undefined ? [] : ['bin/java'];
   return runScriptStep(context, `unpack ${bundle.directory} to ${dir}`, {
-    scripts: ['placing', 'listing', 'ownership', 'bundle'],
+    scripts: ['bundle'],
     // The base directory is `<home>/.fams-ops/<cluster>`, two levels below the home.
     args: [dirname(dirname(context.base)), dir, bundle.directory, record, digestFile, bundle.digest, remote, sha256, ...java],
     deadlineMs: UNPACK_MS,

@@ -14,29 +14,56 @@ export interface TarFile {
   readonly link?: string;
 }
 
+/** A file that is read only while it is packed. */
+export interface StreamedTarFile extends Omit<TarFile, 'content'> {
+  readonly content: { readonly length: number; readonly chunks: () => Iterable<Buffer> };
+}
+
+type AnyTarFile = TarFile | StreamedTarFile;
+
 /** The mtime is not 0, because tar warns about implausibly old timestamps. templates/scripts/written-files.sh depends on its value. */
-const REPRODUCIBLE = { mtime: new Date('2015-03-11T00:00:00Z'), dirMode: 0o755 };
+export const REPRODUCIBLE = { mtime: new Date('2015-03-11T00:00:00Z'), dirMode: 0o755 };
 const BLOCK_BYTES = 512;
 const NAME_BYTES = 100;
 
-/** `stored` suits jars, which gzip takes long to shrink by a tenth. */
-export type Compression = 'stored' | 'compressed';
+/** `stored` suits jars, which gzip takes long to shrink by a tenth. `fast` is for an archive that is sent once. */
+export type Compression = 'stored' | 'fast' | 'compressed';
+
+const CHUNK_BYTES = 1 << 20;
+const GZIP_OPTIONS = { stored: { level: 0, chunkSize: CHUNK_BYTES }, fast: { level: 1, chunkSize: CHUNK_BYTES }, compressed: {} };
 
 export async function writeTarball(
   to: string,
   top: string,
-  files: readonly TarFile[],
+  files: readonly AnyTarFile[],
   compression: Compression = 'compressed',
 ): Promise<void> {
-  const gzip = createGzip(compression === 'stored' ? { level: 0, chunkSize: 1 << 20 } : {});
-  await pipeline(tarBytes(top, files, REPRODUCIBLE), gzip, createWriteStream(to, { flags: 'wx' }));
+  const bytes = tarBytes(top, files, REPRODUCIBLE);
+  await pipeline(
+    compression === 'fast' ? joined(bytes) : bytes,
+    createGzip(GZIP_OPTIONS[compression]),
+    createWriteStream(to, { flags: 'wx' }),
+  );
+}
+
+/** Each write to gzip costs a turn of the event loop, which for small files takes longer than compressing them. */
+function* joined(chunks: Iterable<Buffer>): Generator<Buffer> {
+  let [pending, bytes]: [Buffer[], number] = [[], 0];
+  for (const chunk of chunks) {
+    pending.push(chunk);
+    bytes += chunk.length;
+    if (bytes < CHUNK_BYTES) continue;
+    yield Buffer.concat(pending);
+    [pending, bytes] = [[], 0];
+  }
+  yield Buffer.concat(pending);
 }
 
 /** Builds the archive in memory; use it only for small ones. */
 export const packTarball = (top: string, files: readonly TarFile[], attributes = REPRODUCIBLE): Promise<Buffer> =>
   pipeline(tarBytes(top, files, attributes), createGzip(), buffer);
 
-function* tarBytes(top: string, files: readonly TarFile[], { mtime, dirMode }: typeof REPRODUCIBLE): Generator<Buffer> {
+function* tarBytes(top: string, files: readonly AnyTarFile[], { mtime, dirMode }: typeof REPRODUCIBLE): Generator<Buffer> {
   const dirs = new Set([`${top}/`, ...files.flatMap(({ path }) => parentFoldersOf(`${top}/${path}`))]);
   for (const path of [...dirs].sort()) yield* header({ path, type: 'Directory', mode: dirMode, size: 0, mtime });
   for (const { path, mode, content, link } of [...files].sort((a, b) => (a.path < b.path ? -1 : 1))) {
@@ -47,7 +74,7 @@ function* tarBytes(top: string, files: readonly TarFile[], { mtime, dirMode }: t
       size: content.length,
       mtime,
     });
-    yield content;
+    yield* 'chunks' in content ? content.chunks() : [content];
     yield Buffer.alloc((BLOCK_BYTES - (content.length % BLOCK_BYTES)) % BLOCK_BYTES);
   }
   yield Buffer.alloc(2 * BLOCK_BYTES);

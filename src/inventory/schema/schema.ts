@@ -36,7 +36,7 @@ const topicSchema = z
     partitions: z
       .int()
       .min(1)
-      .max(2_147_483_647)
+      .max(100_000)
       .meta({ description: 'Number of partitions. It can be increased later, but never decreased.', default: 3 })
       .optional(),
     replicationFactor: z

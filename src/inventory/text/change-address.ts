@@ -31,6 +31,20 @@ export function changeHostAddress(text: string, { from, to, ids }: AddressChange
   return null;
 }
 
+/** For a host that is known by its address. */
+export function changeApplicationHosts(text: string, { from, to }: AddressChange): string {
+  const applications = parseDocument(text).get('applications');
+  const entries = isSeq(applications) ? applications.items.filter((entry) => isMap(entry)) : [];
+  const references = entries.flatMap((entry): readonly unknown[] => {
+    const hosts = entry.get('hosts');
+    return [entry.get('host', true), ...(isSeq(hosts) ? hosts.items : [])];
+  });
+  return applyEdits(
+    text,
+    references.flatMap((node) => (isScalar(node) && String(node.value) === from ? [replaceNode(node, to)] : [])),
+  );
+}
+
 const START = 0;
 const END = 1;
 

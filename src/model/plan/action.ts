@@ -26,6 +26,8 @@ interface ActionHead {
   readonly risks: readonly Risk[];
   /** Those that only its planner can see. src/plan/consequences/effects.ts derives the others. */
   readonly consequences?: readonly Consequence[];
+  /** On the action of a `Revert`, when it runs: the failure that it follows. */
+  readonly cause?: string;
 }
 
 /** The fields of each action kind. */
@@ -213,6 +215,12 @@ export interface Risk {
   readonly remedy?: string;
 }
 
+/** Takes one instance back to its previous version. `then` runs only if `action` has changed something. */
+export interface Revert {
+  readonly action: Action;
+  readonly then: Action;
+}
+
 export interface Stage {
   /** The stage id, such as `prepare`, `start:kafka`, `roll:kafka` or `topics`. */
   readonly id: string;
@@ -223,8 +231,10 @@ export interface Stage {
    * a host's files are written just before its action.
    */
   readonly width: 'all' | 'one';
-  /** Set if each component proceeds on its own, also on one host: its start, its gates, then its other actions. A failure stops no other. */
+  /** Set if each component proceeds on its own, also on one host: its actions in order, with a gate after each start. A failure stops no other. */
   readonly isIndependent?: true;
+  /** In such a stage, they run for a component whose new version fails. */
+  readonly reverts?: readonly Revert[];
   /** Set if the actions deliberately target hosts outside --limit. */
   readonly ignoresLimit?: true;
   /** Readiness checks that must pass before the first action. */

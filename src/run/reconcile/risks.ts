@@ -2,6 +2,7 @@ import type { ApplyContext } from '../../apply/context.js';
 import { unacceptedRiskError } from '../../apply/gates.js';
 import type { ComponentName, HostName } from '../../model/cluster.js';
 import { componentsRestartedBy, type Action, type Risk, type RiskName, type Stage } from '../../model/plan/action.js';
+import { isApplication } from '../../model/queries/applications.js';
 import type { Reassignment } from '../../model/plan/replicas.js';
 
 /**
@@ -23,12 +24,21 @@ export async function addRestartRisks(
     permanentStops.filter((other) => other.component === component && other.host !== host).map((other) => other.host);
   const reassignedBefore = (action: Action): readonly Reassignment[] =>
     all.slice(0, all.indexOf(action)).flatMap((earlier) => (earlier.kind === 'reassign' ? [earlier.move] : []));
+  // Such an instance is ready by then, or the run has stopped.
+  const followsOtherInstance = (action: Action, component: ComponentName): boolean =>
+    isApplication(component) &&
+    all
+      .slice(0, all.indexOf(action))
+      .some((one) => one.component === component && one.host !== action.host && ['service-start', 'service-restart'].includes(one.kind));
   const assess = async (action: Action): Promise<Action> => {
     // Keep the risks that the planner has already set.
     if (!needsAssessment(action) || action.risks.length > 0) return action;
     const stopped = resolved.placed
       .map(({ instance }) => instance)
-      .filter(({ component, host }) => host.name === action.host && stoppedBy(action).includes(component));
+      .filter(
+        ({ component, host }) =>
+          host.name === action.host && stoppedBy(action).includes(component) && !followsOtherInstance(action, component),
+      );
     const assessments = stopped.map((instance) =>
       runtimeOf(instance.component).stopRisks(instance, resolved, live, stoppedTogetherWith(action), reassignedBefore(action)),
     );

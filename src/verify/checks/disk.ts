@@ -27,6 +27,7 @@ import { isInternalName } from '../../plan/disks/protected-topics.js';
 import { groupBy, sumOf } from '../../util/collections.js';
 import { diskUsageSource, strayReplicasOn, type DiskUsage } from '../disk-usage.js';
 import { rebalanceMakesRoom, retiringDiskRemedy, retiringDisksOf, withRebalanceRemedy } from './disk-balance.js';
+import { isApplication } from '../../model/queries/applications.js';
 import { applicationDisks } from './application-disks.js';
 import { writeProbeSource } from '../write-probes.js';
 
@@ -169,7 +170,10 @@ function judgeDisk(cluster: Cluster, disk: DataDisk, usage: DiskUsage | undefine
     usage?.compacted ?? [],
   );
   const du = `du ${inodes < space ? '-x --inodes' : '-xam'} ${quoteShellArg(disk.mount)} 2>/dev/null | sort -n | tail -n 20`;
-  const ofOthers = remedy`Find the other files with ${reads('fams-ops exec -- sh -c', du)} and delete them, or enlarge the disk.`;
+  const ofApplications = disk.host.roles.some(isApplication)
+    ? remedy` ${reads('fams-ops applications')} shows how much each application has written.`
+    : remedy``;
+  const ofOthers = remedy`Find the other files with ${reads('fams-ops exec -- sh -c', du)} and delete them, or enlarge the disk.${ofApplications}`;
   // Deleting records frees only a few inodes per segment.
   const ofBoth = inodes < space ? ofOthers : remedy`${ofOthers} ${ofKafka}`;
   const fix = share?.isForeign === true ? ofBoth : ofKafka;

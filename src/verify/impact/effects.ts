@@ -22,7 +22,7 @@ export interface Observation {
 
 export interface Effect {
   readonly kind: ImpactKind;
-  /** As in a finding. */
+  /** As in a finding. For `application-reduced`, a count such as `1 of 2` takes the place of the host. */
   readonly target: string;
 }
 
@@ -81,10 +81,9 @@ export function situationOf(reports: readonly CheckReport[], observation: Observ
     check.subject === 'cluster' && kafkaRoles.some((role) => [check.of].flat().includes(role) || report.target.endsWith(`/${role}`));
   return {
     effects: [
-      ...declared,
+      ...withReducedApplications([...declared, ...effectsOnApplications(lostHosts, resolved)], resolved),
       ...[...offline, ...rejecting].map((target): Effect => ({ kind: 'writes-fail', target })),
       ...effectsOnBrokers(lostHosts, downServices, observation),
-      ...effectsOnApplications(lostHosts, resolved),
     ],
     hasOfflinePartitions: offline.length > 0,
     areTestWritesPassing,
@@ -184,3 +183,15 @@ const effectsOnApplications = (lostHosts: Situation['lostHosts'], { instances }:
       ? [{ kind: APPLICATION_ON_LOST_HOST[loss], target: `${host.name}/${component}` }]
       : [];
   });
+
+/** While one of its instances works, an application has only lost capacity. */
+function withReducedApplications(effects: readonly Effect[], { instances }: ResolvedCluster): readonly Effect[] {
+  const affected = new Set(effects.filter(({ kind }) => kind.startsWith('application-')).map(({ target }) => target));
+  return effects.map((effect) => {
+    const component = effect.target.split('/')[1] ?? '';
+    const own = affected.has(effect.target) && isApplication(component) ? instances.filter((one) => one.component === component) : [];
+    const working = own.filter(({ host }) => !affected.has(`${host.name}/${component}`) && !affected.has(host.name));
+    const isReduced = effect.kind.startsWith('application-') && working.length > 0 && working.length < own.length;
+    return isReduced ? { kind: 'application-reduced', target: `${working.length} of ${own.length}/${component}` } : effect;
+  });
+}

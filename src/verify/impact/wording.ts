@@ -90,6 +90,11 @@ export const WORKLOAD_WORDINGS: Readonly<Record<WorkloadImpactKind, Wording>> = 
   'records-missed': urgent(groups('has lost unread records', 'have lost unread records')),
   'standby-incomplete': urgent((targets) => `the standby is not kept up to date${inTopics(targets)}`),
   'records-lost': minor(() => 'committed records were lost earlier'),
+  'application-reduced': minor((targets) =>
+    listOf(
+      unique(targets).map((target) => `application ${applicationNameOf(components([target]).join())} works on ${hosts([target])} hosts`),
+    ),
+  ),
   'application-stopped': minor(applications('is stopped', 'are stopped')),
   'application-absent': minor(applications('is not launched', 'are not launched')),
   'application-unstable': minor(applications('is not running steadily', 'are not running steadily')),

@@ -109,6 +109,7 @@ export function memoryCheckpointOf(host: MemoryHost, connection: HostConnection)
   };
   return {
     name: APPLICATION,
+    id: APPLICATION,
     mayHaveQueries: true,
     program: null,
     isCache: false,

@@ -25,6 +25,9 @@ const handshakes = (ages: readonly number[], client = '10.0.0.1', port = 9092): 
       `${at(age)} Selector [t] Failed authentication with /${client} (channelId=10.0.0.2:${port}-${client}:50000-1-2) (SSL handshake failed)`,
   );
 
+const oldRequest = (age: number): string =>
+  `${at(age)} Processor [t] Closing socket for 10.0.0.2:9092-10.0.0.1:50000-1-2 because of error org.apache.kafka.common.errors.UnsupportedVersionException: Received request for api with key 0 (Produce) and unsupported version 0`;
+
 /** The application has started 20 s ago. */
 const problemOf = (broker: readonly string[], own: readonly string[] = [], more = {}): AccessProblem | null =>
   findAccessProblem(
@@ -46,6 +49,9 @@ it.each<[string, readonly string[], readonly string[], string | undefined]>([
   ['a denial of another application', [denied(5, 'DESCRIBE', 'Group', 'shop', 'CN=app-other.00000000')], [], undefined],
   ["the launcher's wait for its assignment", [denied(5, 'DESCRIBE', 'Group', 'totals')], [], undefined],
   ['an attempt to create its topic', [denied(5, 'CREATE', 'Topic', 'orders')], [], undefined],
+  ['an attempt to create its changelog', [denied(5, 'CREATE', 'Topic', 'shop-counts-changelog')], [], 'denied'],
+  ['requests of a removed version', [9, 3].map(oldRequest), [], 'too-old'],
+  ['such requests since before its start', [25, 9, 3].map(oldRequest), [], undefined],
   ['handshakes that have begun with it', handshakes([9, 3]), [], 'no-tls'],
   ['handshakes from another address of its host', handshakes([9, 3], '10.1.1.1'), ['address 10.1.1.1'], 'no-tls'],
   ['handshakes from another host', handshakes([9, 3], '10.0.0.3'), [CLOSED], undefined],

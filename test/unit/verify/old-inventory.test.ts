@@ -8,6 +8,7 @@ import { clusterOfInstalled, installedApplicationsOf } from '../../../src/featur
 import { adjustToOldCopy } from '../../../src/flows/verify-old-copy.js';
 import { parseInventory } from '../../../src/inventory/parse.js';
 import type { CheckReport } from '../../../src/model/check.js';
+import { NO_DEPLOYMENTS } from '../../../src/model/deployments.js';
 import { findingKey, readableFacts } from '../../../src/model/checks/check.js';
 import type { Cluster } from '../../../src/model/cluster.js';
 import type { FactsByHost, HostFacts } from '../../../src/model/facts.js';
@@ -205,7 +206,7 @@ it.each([undefined, '/mnt/shared', { url: 's3a://bucket/spark', accessKeyEnv: 'A
   async (storage) => {
     const [copy, last] = [clusterWith(null), clusterWith({ host: '10.0.0.2' }, { storage })];
     const facts = hostsAfter([copy], last);
-    const found = installedApplicationsOf(copy, facts).flatMap((one) =>
+    const found = installedApplicationsOf(copy, facts, NO_DEPLOYMENTS).flatMap((one) =>
       copy.hosts.slice(1, 2).map((host) => checkpointOf(one.application, clusterOfInstalled(one, copy), host)),
     );
     expect(found).toEqual(deployedApplicationsOf(resolve(last), facts).map(({ checkpoint }) => checkpoint));

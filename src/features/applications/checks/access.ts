@@ -31,8 +31,8 @@ export const applicationAccess = check({
   needs: { facts, evidence: accessSource },
   impact: { crit: 'application-denied' },
   explain:
-    "Searches the end of the brokers' logs, and of the application's own. It is critical if an application was denied a group, a " +
-    'topic or a transactional id that its user lacks, or connects without TLS. It warns if the application connects to an address such as ' +
+    "Searches the end of Kafka's logs, and of the application's own. It is critical if an application was denied a group, a " +
+    'topic or a transactional id that its user lacks, connects without TLS, or has a client that is too old. It warns if the application connects to an address such as ' +
     'localhost:9092, or has not been restarted since a denial that the inventory has fixed.',
   judge: ({ facts, evidence }, resolved, placed) =>
     deployedApplicationsOf({ ...resolved, placed }, facts).flatMap(({ application, placed: { instance }, service, state }) => {
@@ -45,6 +45,11 @@ export const applicationAccess = check({
         return ok(target, null, 'is not using Kafka');
       const problem = findAccessProblem({ application, cluster: resolved.cluster, host }, ofHost);
       if (problem === null) return ok(target, null, 'no broker has refused it');
-      return (problem.kind === 'denied' || problem.kind === 'no-tls' ? crit : warn)(target, problem.kind, problem.message, problem.fix);
+      return (problem.kind === 'was-denied' || problem.kind === 'wrong-address' ? warn : crit)(
+        target,
+        problem.kind,
+        problem.message,
+        problem.fix,
+      );
     }),
 });

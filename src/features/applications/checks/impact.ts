@@ -10,5 +10,5 @@ export function impactOfState({ status, value }: FindingOutcome): ImpactKind | n
   }
   if (value === 'absent') return 'application-absent';
   if (value === 'stopped' || value === 'finished') return 'application-stopped';
-  return value === 'starting' ? 'application-unstable' : null;
+  return value === 'starting' || value === 'unready' ? 'application-unstable' : null;
 }

@@ -21,7 +21,7 @@ import { ANY_APPLICATION } from '../../../model/queries/applications.js';
 import { ageByHostClockMs } from '../../streaming/index.js';
 import { formatSecondsOrMinutes } from '../../../model/queries/transactions.js';
 import { formatList, pluralize } from '../../../util/text.js';
-import { checkpointRemedy, deletedRecordsRemedy, failingBatchRemedy, REASSIGN_REMEDY } from '../model/remedies.js';
+import { deletedRecordsRemedy, failingBatchRemedy, holdRemedy } from '../model/remedies.js';
 import type { ApplicationState, QueryState } from '../model/state.js';
 import { deployedApplicationsOf, stampOn, type DeployedApplication } from '../plan/deployed.js';
 import { impactOfState } from './impact.js';
@@ -29,9 +29,9 @@ import type { ResolvedCluster } from '../../../model/resolved.js';
 import { isCrashLooping, FAST_LOOP_SECONDS } from '../../../model/queries/crash-loops.js';
 import { isTemporary } from '../model/places.js';
 import { judgeSchedule } from './schedule.js';
-import { mayFinish } from '../model/settings.js';
+import { hasInstances, hostsOf, mayFinish } from '../model/settings.js';
 
-const STATE_LIMITS = { crashLoopRestarts: 3, steadySeconds: 120, silentSeconds: 60, overdueSeconds: 60 };
+const STATE_LIMITS = { crashLoopRestarts: 3, steadySeconds: 120, silentSeconds: 60, overdueSeconds: 60, unreadySeconds: 10 };
 const PROGRESS_LIMITS = { critSeconds: 120 };
 
 type Observed = DeployedApplication & { readonly host: HostFacts; readonly service: ServiceFacts; readonly target: string };
@@ -53,23 +53,35 @@ const applicationState = check({
   explain:
     'Checks that each application of the inventory is running or has finished. It is critical if its host has lost it, or if it is in a crash loop ' +
     '(crashLoopRestarts restarts, and up for less than steadySeconds, or than twice its last run of up to ten minutes), has not reported its state for silentSeconds, or is held back ' +
-    'because its checkpoint is missing or does not fit the cluster. It warns if an update has failed, so that an earlier version runs, ' +
+    'because its checkpoint is missing or does not fit the cluster, or because it has filled the disk of a broker. With ready, it is critical if ' +
+    'the probe has failed for unreadySeconds. It warns if an update is unfinished, or has failed, so that an earlier version runs, ' +
     'and if a failover or a restore has left the application to "fams-ops launch". On a standby, and before the first launch of a new ' +
     'cluster, the check is skipped. With every, a failed run is critical. A run that is overdueSeconds late is a warning, and critical ' +
     'after another interval.',
   impact: impactOfState,
   judge: ({ facts }, resolved, placed, limits) =>
     observed(deployedApplicationsOf({ ...resolved, placed }, facts)).map(
-      (one) => judgeExpectation(one, resolved, facts) ?? judgeService(one, limits) ?? judgeProcess(one, limits),
+      (one) => judgeExpectation(one, resolved, facts) ?? judgeUndeployed(one) ?? judgeService(one, limits) ?? judgeProcess(one, limits),
     ),
 });
 
+const isElsewhere = ({ application, activeElsewhere }: Observed): boolean => !hasInstances(application) && activeElsewhere.length > 0;
+
+/** Null unless it is a new instance whose first version was never deployed. Its start script then refuses to run. */
+function judgeUndeployed(one: Observed): Finding | null {
+  if (!one.isUndeployed || one.state !== null) return null;
+  const why = one.rejection === null ? 'its launch was interrupted' : `its launch has failed: ${one.rejection.summary}`;
+  return asRootCause([one.target], crit(one.target, 'absent', `is not deployed, because ${why}`, remedy`Run ${conditional(ops.launch)}.`));
+}
+
 /** Null unless it should run, and only `launch` can bring it back. */
 function judgeExpectation(one: Observed, { cluster, deploymentRecord }: ResolvedCluster, facts: FactsByHost): Finding | null {
-  const { application, placed, host, service, target, activeElsewhere } = one;
+  const { application, placed, host, service, target } = one;
   const { instance } = placed;
-  const entry = deploymentRecord.deployments.find(({ component }) => component === instance.component);
-  if (entry === undefined || activeElsewhere.length > 0 || application.host !== host.host) return null;
+  const entry = deploymentRecord.deployments.find(
+    (other) => other.component === instance.component && (!hasInstances(application) || other.host === host.host),
+  );
+  if (entry === undefined || isElsewhere(one) || !hostsOf(application).includes(host.host)) return null;
   const needsLaunch = (finding: typeof warn, message: string): Finding =>
     asRootCause([target], finding(target, service.state, message, remedy`Run ${ops.launch}.`));
   if (service.state === 'absent' && entry.isCarried !== true)
@@ -94,11 +106,11 @@ function judgeService(one: Observed, limits: typeof STATE_LIMITS): Finding | nul
     return mayFinish(application)
       ? ok(target, 'finished', 'has finished with exit code 0')
       : warn(target, 'finished', 'has finished, and does not run again', remedy`Run ${ops.launch}.`);
-  if (activeElsewhere.length > 0 && state?.state !== 'running') {
+  if (isElsewhere(one) && state?.state !== 'running') {
     const fix = remedy`To keep it there, set its host in the inventory. Either way, run ${ops.launch}.`;
     return warn(target, 'elsewhere', `runs on ${formatList(activeElsewhere)} instead`, fix);
   }
-  if (service.state === 'absent' && application.host !== host.host) {
+  if (service.state === 'absent' && !hostsOf(application).includes(host.host)) {
     const fix = remedy`If that host is lost, move the application here with ${conditional(changes('fams-ops launch --without', application.host))}.`;
     return crit(target, 'absent', `belongs on ${application.host}, which cannot be reached`, fix);
   }
@@ -126,7 +138,7 @@ const hasCommitted = (state: ApplicationState | null): boolean =>
   state?.queries.some(({ committedAt }) => committedAt !== undefined) === true;
 
 function judgeProcess(
-  { application, placed, host, service, target, state, schedule, rejection }: Observed,
+  { application, placed, host, service, target, state, schedule, rejection, isUpdating }: Observed,
   limits: typeof STATE_LIMITS,
 ): Finding {
   const { component } = placed.instance;
@@ -139,9 +151,12 @@ function judgeProcess(
       `has not reported its state for ${formatSecondsOrMinutes(silentMs)}`,
       restartRemedy(component, host.host),
     );
-  if (state?.state === 'held') {
-    const fixes = { checkpoint: checkpointRemedy(application.name, state), unassigned: REASSIGN_REMEDY, unavailable: logs };
-    return crit(target, 'held', `is held back, because ${state.reason ?? ''}`, fixes[state.cause ?? 'unavailable']);
+  if (state?.state === 'held')
+    return crit(target, 'held', `is held back, because ${state.reason ?? ''}`, holdRemedy(application, host.host, state));
+  if (state?.state === 'running' && state.unreadyMs !== undefined) {
+    const message = `has not been ready for ${formatSecondsOrMinutes(state.unreadyMs)}: ${state.reason ?? ''}`;
+    const fix = remedy`${logs} It is restarted if it stays unready; to do that now, run ${conditional(changes('fams-ops restart', application.name, '--limit', host.host))}.`;
+    return (state.unreadyMs >= limits.unreadySeconds * 1000 ? crit : warn)(target, 'unready', message, fix);
   }
   const scheduled =
     schedule && judgeSchedule(schedule, { target, component, host, isWaiting: state?.state === 'waiting' }, limits.overdueSeconds);
@@ -150,7 +165,15 @@ function judgeProcess(
     const fix = remedy`Fix or revert the update, then run ${conditional(ops.launch)}.`;
     return warn(target, 'rolled-back', `runs an earlier version, because the last update has failed: ${rejection.summary}`, fix);
   }
-  if (state?.state !== 'running') return warn(target, state?.state ?? 'starting', `is ${state?.state ?? 'starting'}`, logs);
+  if (state?.state !== 'running')
+    return warn(
+      target,
+      state?.state ?? 'starting',
+      `is ${state?.state ?? 'starting'}${state?.unreadyMs === undefined ? '' : `: ${state.reason ?? ''}`}`,
+      logs,
+    );
+  if (isUpdating)
+    return warn(target, 'updating', 'is part of an unfinished update', remedy`Unless a launch is under way, run ${ops.launch}.`);
   return state.reason === undefined
     ? ok(target, 'running', 'is running')
     : warn(target, 'running', `is running, but ${state.reason}`, logs);

@@ -5,16 +5,21 @@ import type { HostName } from '../../../model/cluster.js';
 import type { FactsByHost, ServiceFacts } from '../../../model/facts.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { sum } from '../../../util/collections.js';
-import type { ApplicationState, QueryState, ScheduleState } from '../model/state.js';
+import { isReady, type ApplicationState, type QueryState, type Resources, type ScheduleState } from '../model/state.js';
 import { deployedApplicationsOf, type DeployedApplication } from '../plan/deployed.js';
 import { crashLoopOf } from './running.js';
 import { isTemporary } from '../model/places.js';
 
+/** One instance. */
 export interface ApplicationSummary {
   readonly name: string;
   readonly host: HostName;
   /** `held`: it must not work, for `reason`. `waiting`: for its next run. `finished`: it has exited with 0. `unknown`: its host could not be queried. */
   readonly state: ApplicationState['state'] | ServiceFacts['state'] | 'finished' | 'unknown';
+  /** Whether it is running and, with `ready`, passes the probe. */
+  readonly isReady: boolean;
+  /** Null unless its code is running. */
+  readonly resources: Resources | null;
   readonly reason: string | null;
   /** The restarts and the cause, while application.state reports a crash loop. `state` is then that of the current attempt. */
   readonly crashLoop: string | null;
@@ -57,6 +62,8 @@ function summarize(
     name: application.name,
     host: placed.instance.host.name,
     state: service?.isFinished === true ? 'finished' : (state?.state ?? ofService),
+    isReady: isReady(state),
+    resources: state?.resources ?? null,
     reason: state?.reason ?? service?.failure ?? null,
     crashLoop,
     failedUpdate: rejection?.summary ?? null,

@@ -9,7 +9,7 @@ import { EARLIER_LAUNCHER, ONLY_STRUCTURED_QUERIES } from '../model/consequences
 import { applicationPathsOf } from '../model/paths.js';
 import { isOnDisk } from '../model/places.js';
 import { offsetsIn, recordedQueriesOf } from '../model/queries.js';
-import { applicationsOf, usesSpark } from '../model/settings.js';
+import { applicationsOf, hasInstances, usesSpark } from '../model/settings.js';
 import { parseApplicationState, textOnHost, writtenBesidesCheckpoints } from '../model/state.js';
 import { describeUncovered, lostCheckpointError, skipped } from './backup/outcomes.js';
 import { planProgramBackup } from './backup/program.js';
@@ -25,22 +25,19 @@ export function checkpointSourcesOf(observed: ObservedHosts, kafka: GroupReader)
   const { cluster } = resolved;
   const declared = checkpointsOf(observed);
   const sourceOf = (one: ApplicationCheckpoint): CheckpointSource => withWrittenFiles(checkpointSourceOf(one, kafka), one, observed);
-  const sources = new Map(declared.map((one) => [one.name, sourceOf(one)]));
-  const all = installedApplicationsOf(cluster, facts);
+  const sources = new Map(declared.map((one) => [one.id, sourceOf(one)]));
+  const all = installedApplicationsOf(cluster, facts, resolved.deploymentRecord);
   for (const installed of all) {
     const { name, host } = installed.application;
     const site = declared.find((one) => one.name === name)?.current;
     // While its own host cannot be read, a copy on another one may be outdated.
-    if (site !== undefined && (!facts.has(site.host) || !installed.hasSettings)) continue;
+    if (site !== undefined && ((!facts.has(site.host) && !hasInstances(installed.application)) || !installed.hasSettings)) continue;
     const others = applicationsOf(cluster).filter((other) => other.name !== name);
     const asInstalled = { ...clusterOfInstalled(installed, cluster), applications: [installed.application, ...others] };
-    const [checkpoint] = checkpointsOf({ ...observed, resolved: { ...resolved, cluster: asInstalled } });
-    sources.set(
-      name,
-      checkpoint !== undefined && installed.hasSettings
-        ? sourceOf(checkpoint)
-        : unreadable(name, `This inventory lacks it, and its settings on ${host} cannot be read`),
-    );
+    const own = checkpointsOf({ ...observed, resolved: { ...resolved, cluster: asInstalled } }).filter((one) => one.name === name);
+    for (const one of declared.filter((other) => other.name === name)) sources.delete(one.id);
+    if (own.length > 0 && installed.hasSettings) for (const one of own) sources.set(one.id, sourceOf(one));
+    else sources.set(name, unreadable(name, `This inventory lacks it, and its settings on ${host} cannot be read`));
   }
   // Without a source, the checkpoint of an application whose host has lost its files would expire like that of a removed one.
   for (const { component, host, isCarried } of resolved.deploymentRecord.deployments) {
@@ -54,11 +51,11 @@ export function checkpointSourcesOf(observed: ObservedHosts, kafka: GroupReader)
 /** A restored checkpoint continues in an empty table if the table was lost with the host. */
 function withWrittenFiles(
   source: CheckpointSource,
-  { program, isCache }: ApplicationCheckpoint,
+  { name: application, program, isCache }: ApplicationCheckpoint,
   { resolved: { cluster }, facts }: ObservedHosts,
 ): CheckpointSource {
-  const { application } = source;
-  if (isCache) return source;
+  // The first instance reports for all.
+  if (isCache || source.application !== application) return source;
   const unsaved = cluster.hosts.flatMap((host) => {
     const { state, work } = applicationPathsOf(application, cluster, host);
     const written = writtenBesidesCheckpoints(parseApplicationState(textOnHost(facts.get(host.name), state) ?? ''), work);
@@ -112,7 +109,7 @@ const unreadable = (application: string, reason: string): CheckpointSource => ({
 });
 
 export const checkpointSourceOf = (application: ApplicationCheckpoint, kafka: GroupReader): CheckpointSource => ({
-  application: application.name,
+  application: application.id,
   plan: async (selection) => {
     const { program, isCache, mayHaveQueries } = application;
     if (isCache && !mayHaveQueries) return skipped();

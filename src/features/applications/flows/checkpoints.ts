@@ -13,13 +13,13 @@ import { copyProgramFiles, installProgramFiles, listProgramFiles, stageProgramFi
 import { readActivity, readCheckpoint, readLastStart, type HostAccess } from '../live/checkpoint/read.js';
 import { stageCheckpoint } from '../live/checkpoint/upload.js';
 import { formatChanges, parseChanges } from '../model/changes.js';
-import type { ApplicationCheckpoint, CheckpointSite } from '../model/checkpoint.js';
+import { checkpointIdOf, type ApplicationCheckpoint, type CheckpointSite } from '../model/checkpoint.js';
 import { failoversOf, formatFailovers } from '../model/failovers.js';
 import { applicationPathsOf, placeRootsOf } from '../model/paths.js';
 import { isOnDisk, locationOf } from '../model/places.js';
 import { groupAccessOf } from '../model/program-groups.js';
 import type { PlainProgram, ProgramSite } from '../model/program-state.js';
-import { applicationsOf, sharedStorageOf, usesSpark, type Application } from '../model/settings.js';
+import { applicationsOf, hasInstances, hostsOf, sharedStorageOf, usesSpark, type Application } from '../model/settings.js';
 import { AFTER_FAILOVER, formatStamp } from '../model/stamp.js';
 import { parseApplicationState, textOnHost } from '../model/state.js';
 import { stampOn } from '../plan/deployed.js';
@@ -36,26 +36,32 @@ export interface ObservedHosts {
 export const isStandby = ({ resolved }: ObservedHosts): boolean => resolved.mirror?.record?.role === 'standby';
 
 export const checkpointsOf = (observed: ObservedHosts): readonly ApplicationCheckpoint[] =>
-  applicationsOf(observed.resolved.cluster).flatMap((application) => checkpointOf(application, observed) ?? []);
+  applicationsOf(observed.resolved.cluster).flatMap((application) => {
+    const failovers = { count: failoversOf(application.name, observed.resolved.cluster, observed.facts) };
+    return hostsOf(application).flatMap((_, index) => checkpointOf({ application, observed, failovers }, index) ?? []);
+  });
 
-function checkpointOf(application: Application, observed: ObservedHosts): ApplicationCheckpoint | undefined {
+function checkpointOf({ application, observed, failovers }: Omit<Subject, 'hosts'>, index: number): ApplicationCheckpoint | undefined {
   const { cluster } = observed.resolved;
   const { facts } = observed;
   const { name } = application;
   const component = applicationComponentOf(name);
   // On a standby, no host has the role.
-  const next = cluster.hosts.find(({ roles }) => roles.includes(component)) ?? cluster.hosts.find((host) => host.name === application.host);
+  const declared = cluster.hosts.find((host) => host.name === hostsOf(application)[index]);
+  const next = hasInstances(application) ? declared : (cluster.hosts.find(({ roles }) => roles.includes(component)) ?? declared);
   if (next === undefined) return undefined;
+  // The state of a single instance may be on any host.
+  const hosts = hasInstances(application) ? [next] : cluster.hosts;
   const isWorkingOn = (host: Host): boolean => {
     const service = facts.get(host.name)?.services[component];
     const state = parseApplicationState(textOnHost(facts.get(host.name), applicationPathsOf(name, cluster, host).state) ?? '');
     return isServiceActive(service) && !(state?.pid === (service?.pid ?? service?.attemptPid) && state?.cause === 'checkpoint');
   };
-  const current = facts.has(next.name) ? (lastHostOf(name, [next, ...cluster.hosts], observed) ?? next) : next;
-  const failovers = { count: failoversOf(name, cluster, facts) };
-  const subject = { application, observed, failovers };
+  const current = facts.has(next.name) ? (lastHostOf(name, [next, ...hosts], observed) ?? next) : next;
+  const subject = { application, hosts, observed, failovers };
   return {
     name,
+    id: checkpointIdOf(name, index),
     program: usesSpark(application) ? null : programOf(subject, current, next),
     isCache: application.state === 'cache',
     mayHaveQueries: usesSpark(application) && sparkGenerationOf(cluster).hasStructuredStreaming,
@@ -65,12 +71,12 @@ function checkpointOf(application: Application, observed: ObservedHosts): Applic
     current: siteOf(subject, current),
     next: siteOf(subject, next),
     markOutdated: async () => {
-      for (const host of cluster.hosts.filter((one) => facts.has(one.name))) {
+      for (const host of hosts.filter((one) => facts.has(one.name))) {
         const stamp = stampOn(host, name, cluster, facts);
         if (stamp !== null)
           await setFilesOn(host, name, { changes: null, checkpoint: formatStamp(stamp.location, AFTER_FAILOVER) }, observed);
       }
-      return cluster.hosts.every((host) => facts.has(host.name));
+      return hosts.every((host) => facts.has(host.name));
     },
     countFailover: () => countFailover(subject),
   };
@@ -78,6 +84,8 @@ function checkpointOf(application: Application, observed: ObservedHosts): Applic
 
 interface Subject {
   readonly application: Application;
+  /** Those that may have a copy of this state. */
+  readonly hosts: readonly Host[];
   readonly observed: ObservedHosts;
   /** Follows `countFailover`, so that the requests of the same failover are valid. */
   readonly failovers: { count: number };
@@ -115,9 +123,9 @@ async function setFilesOn(host: Host, name: string, files: RunFiles, { resolved,
   if (done.result === 'failed') throw done.error;
 }
 
-async function forgetOnOtherHosts(host: Host, name: string, observed: ObservedHosts): Promise<void> {
+async function forgetOnOtherHosts(host: Host, { application: { name }, hosts, observed }: Subject): Promise<void> {
   const { cluster } = observed.resolved;
-  for (const other of cluster.hosts.filter((one) => one !== host && stampOn(one, name, cluster, observed.facts) !== null))
+  for (const other of hosts.filter((one) => one !== host && stampOn(one, name, cluster, observed.facts) !== null))
     await setFilesOn(other, name, FORGOTTEN, observed);
 }
 
@@ -135,7 +143,12 @@ function programOf(subject: Subject, current: Host, next: Host): PlainProgram {
   };
 }
 
-function programSiteOf({ application: { name }, observed, failovers }: Subject, host: Host): ProgramSite {
+function programSiteOf(subject: Subject, host: Host): ProgramSite {
+  const {
+    application: { name },
+    observed,
+    failovers,
+  } = subject;
   const { resolved, live } = observed;
   const paths = applicationPathsOf(name, resolved.cluster, host);
   const access = (): HostAccess => ({ session: live.session(host.name), signal: live.signal });
@@ -150,12 +163,13 @@ function programSiteOf({ application: { name }, observed, failovers }: Subject, 
       // Without a cluster id or a start, the launcher accepts the record on this host.
       await installProgramFiles(access(), paths, `format=1\nfailovers=${failovers.count}\n`);
       await setFilesOn(host, name, { checkpoint: hasState ? stampOf(undefined) : null }, observed);
-      await forgetOnOtherHosts(host, name, observed);
+      await forgetOnOtherHosts(host, subject);
     },
   };
 }
 
-function siteOf({ application, observed, failovers }: Subject, host: Host): CheckpointSite {
+function siteOf(subject: Subject, host: Host): CheckpointSite {
+  const { application, observed, failovers } = subject;
   const { resolved, facts, live } = observed;
   const { cluster } = resolved;
   const { name } = application;
@@ -191,7 +205,7 @@ function siteOf({ application, observed, failovers }: Subject, host: Host): Chec
         { ...(isInstall && { reset: null }), finished: null, ...stamp, changes: formatChanges(clusterId, changes, failovers.count) },
         observed,
       );
-      if (isInstall) await forgetOnOtherHosts(host, name, observed);
+      if (isInstall) await forgetOnOtherHosts(host, subject);
     },
   };
 }

@@ -9,9 +9,13 @@ import { runScriptStep, writeFiles } from '../../../apply/executors/script-resul
 import { waitUntil } from '../../../apply/wait.js';
 import type { ComponentName } from '../../../model/cluster.js';
 import type { ActionOfKind } from '../../../model/plan/action.js';
-import { applicationNameOf } from '../../../model/queries/applications.js';
+import { applicationNameOf, isApplication } from '../../../model/queries/applications.js';
 import { baseDirOf } from '../../../service-files/paths.js';
-import { writeAssignedAddress } from '../live/assignments.js';
+import { installBundle } from '../../../apply/executors/bundle.js';
+import { programBundlesOf } from '../model/bundles.js';
+import { findApplication } from '../model/settings.js';
+import { runBefore } from './before.js';
+import { changeAssignedAddresses, writeAssignedAddress } from '../live/assignments.js';
 import { readApplicationReport } from '../live/report.js';
 import { accessError, applicationFailedError } from '../live/runtime.js';
 import type { ApplicationActionKind } from '../plan/actions.js';
@@ -31,7 +35,9 @@ const FENCING_MS = { acls: 5000, znodes: 25_000 };
 const FALLBACK_MS = 120_000;
 const SCRIPT_MS = 120_000;
 
-type Verb = 'retry' | 'reject' | 'uninstall';
+const MAX_REASON_CHARS = 4000;
+
+type Verb = 'retry' | 'reject' | 'uninstall' | 'pin' | 'unpin' | 'revert' | 'commit';
 
 const changeFiles = (context: ClusterExecutorContext, component: ComponentName, verb: Verb, reason = ''): Promise<ExecutorResult> =>
   runScriptStep(context, `change the files of ${component}`, {
@@ -40,7 +46,8 @@ const changeFiles = (context: ClusterExecutorContext, component: ComponentName, 
     deadlineMs: SCRIPT_MS,
   });
 
-export const applicationExecutors = (env: Environment): Pick<ExecutorsByKind, ApplicationActionKind> => ({
+export const applicationExecutors = (env: Environment): Pick<ExecutorsByKind, ApplicationActionKind | 'bundle'> => ({
+  bundle: sequentialExecutor(install),
   'application-secrets': sequentialExecutor(({ path, variables }, context) =>
     writeFiles(context, [{ path, mode: '600', text: secretsTextOf(variables, secretsOf(context.cluster.resolved.cluster, env)) }]),
   ),
@@ -53,9 +60,33 @@ export const applicationExecutors = (env: Environment): Pick<ExecutorsByKind, Ap
     setRunFiles(context, action.component, { reset: action.reset, changes: action.changes }),
   ),
   'application-retry': sequentialExecutor(({ component }, context) => changeFiles(context, component, 'retry')),
+  'application-instances': sequentialExecutor(changeInstances),
+  'application-pin': sequentialExecutor(({ component, isResumed }, context) =>
+    changeFiles(context, component, 'pin', isResumed ? 'resumed' : ''),
+  ),
+  'application-unpin': sequentialExecutor(({ component }, context) => changeFiles(context, component, 'unpin')),
+  'application-before': sequentialExecutor(runBefore),
+  'application-revert': sequentialExecutor(({ component, cause = 'it was reverted' }, context) =>
+    changeFiles(context, component, 'revert', cause.slice(0, MAX_REASON_CHARS).replaceAll('\0', '')),
+  ),
+  'application-commit': sequentialExecutor(({ component }, context) => changeFiles(context, component, 'commit')),
   'application-confirm': sequentialExecutor(confirm),
   'application-reset': sequentialExecutor(reset),
 });
+
+async function install(action: ActionOfKind<'bundle'>, context: ClusterExecutorContext): Promise<ExecutorResult> {
+  const { component, use } = action;
+  const program = isApplication(component) ? findApplication(context.cluster.resolved.cluster, component)?.program : undefined;
+  if (program === undefined || use.bundle.name !== programBundlesOf(component, program, undefined).code)
+    return installBundle(action, context);
+  const [{ latestIndexOf, changedWhileReadError }, { uploadCode }] = await Promise.all([
+    import('../live/software/code-index.js'),
+    import('./code-upload.js'),
+  ]);
+  const index = latestIndexOf(program);
+  if (index?.digest !== use.bundle.digest) throw changedWhileReadError(program.main.path);
+  return uploadCode(use, index, context);
+}
 
 async function assign(
   { component, address, fenced, awaitsLostCopy }: ActionOfKind<'application-assign'>,
@@ -75,10 +106,19 @@ async function assign(
   return { result: 'changed' };
 }
 
+async function changeInstances(
+  { component, added, removed }: ActionOfKind<'application-instances'>,
+  { cluster: { admin, resolved, live } }: ClusterExecutorContext,
+): Promise<ExecutorResult> {
+  if (admin.users === null) await changeAssignedAddresses(applicationNameOf(component), { added, removed }, resolved, live);
+  for (const principal of removed) await admin.users?.remove(principal);
+  return { result: 'changed' };
+}
+
 async function confirm({ component, host }: ActionOfKind<'application-confirm'>, context: ClusterExecutorContext): Promise<ExecutorResult> {
   const { resolved, live, signal } = context.cluster;
   const { rejection, isOnTrial } = await readApplicationReport(context.session, { base: context.base, component }, signal);
-  const placed = resolved.placed.find(({ instance }) => instance.component === component);
+  const placed = resolved.placed.find(({ instance }) => instance.component === component && instance.host.name === host);
   const situation = rejection === null ? { isRolledBack: isOnTrial } : { crashedWithinMs: FALLBACK_MS, failure: rejection.summary };
   const problem = placed === undefined ? null : await readAccessProblem(placed, resolved, live, situation);
   if (rejection === null) {
@@ -106,7 +146,9 @@ async function reset(
   if (group !== undefined) await admin.deleteGroup(group, null);
   // The application may have started again between the plan and its stop.
   const chosen = await readLastStart({ session: context.session, signal: live.signal }, `${context.base}/run/${component}.checkpoint`);
-  for (const other of resolved.cluster.hosts.filter(({ name }) => name !== host && live.isReachable(name))) {
+  for (const other of resolved.cluster.hosts.filter(
+    ({ name, roles }) => !roles.includes(component) && name !== host && live.isReachable(name),
+  )) {
     const onOther = { ...context, session: live.session(other.name), base: baseDirOf(resolved.cluster, other) };
     const result = await setRunFiles(onOther, component, FORGOTTEN);
     if (result.result === 'failed') return result;

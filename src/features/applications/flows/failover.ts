@@ -21,6 +21,7 @@ import {
 } from '../model/consequences.js';
 import { inBucketOf, isInReach, isOnDisk } from '../model/places.js';
 import {
+  byApplication,
   keepsOwnWarning,
   leftBehindProblem,
   outdate,
@@ -226,9 +227,10 @@ function scheduledErrors(sources: readonly ApplicationCheckpoint[], { primary: {
 
 /** A program need not be a member of its group, and would go on past the copy of its files. */
 function runningProgramErrors(sources: readonly ApplicationCheckpoint[], { primary: { member } }: Pair): readonly AppError[] {
-  const names = sources
+  const running = sources
     .filter(({ program, isCache, isWorking, isScheduled }) => program?.hasWritten === true && !isCache && isWorking && !isScheduled)
     .map(({ name }) => name);
+  const names = [...new Set(running)];
   if (names.length === 0) return [];
   return [
     new AppError('RISK_REFUSED', `The files of these applications follow only if they are stopped: ${formatList(names, 20)}.`, {
@@ -242,13 +244,13 @@ async function planHandover(
   targets: readonly ApplicationCheckpoint[],
   handover: Handover,
 ): Promise<ApplicationHandover> {
-  const carriers = [...new Set([...sources, ...targets].map(({ name }) => name))].map((name): Carrier => {
-    const [source, target] = [sources, targets].map((all) => all.find((one) => one.name === name));
+  const carriers = [...new Map([...sources, ...targets].map(({ id, name }) => [id, name]))].map(([id, name]): Carrier => {
+    const [source, target] = [sources, targets].map((all) => all.find((one) => one.id === id));
     return new ((source ?? target)?.program === null ? QueryCarrier : ProgramCarrier)(name, source, target, handover);
   });
   for (const carrier of carriers) await carrier.plan();
   return {
-    applications: () => carriers.map(({ report }) => report),
+    applications: () => byApplication(carriers.map(({ report }) => report)),
     copy: async () => {
       const positions: GroupWithOffsets[] = [];
       for (const carrier of carriers) positions.push(...(await carrier.copy()));
@@ -290,7 +292,7 @@ export const failoverParticipantOf = (
   refusalsOf: (pair) => [...scheduledErrors(sources, pair), ...runningProgramErrors(sources, pair)],
   planHandover: (pair, topics) => planHandover(sources, targets, { ...pair, topics }),
   planTakeover: async (oldPrimary) => ({
-    applications: await Promise.all(targets.map((one) => describeLoss(one, oldPrimary))),
+    applications: byApplication(await Promise.all(targets.map((one) => describeLoss(one, oldPrimary)))),
     run: async () => {
       for (const target of targets) await outdate(target);
     },

@@ -28,10 +28,10 @@ export const applicationsParticipant = (env: Environment, lostHosts: Unreachable
     const assignments = await readAssignments(observed, run);
     requireKnownNames(run.only ?? [], observed, assignments);
     if (lostHosts !== 'any') requireAssignedHosts(run, assignments, lostHosts);
-    const plan = planApplications(resolved, facts, assignments, env, run.only);
+    const plan = planApplications(resolved, facts, assignments, env, run.only, run.options.limit);
     const complete = {
       ...decision,
-      stages: [...withSecrets(decision.stages, plan.secrets), ...plan.stages],
+      stages: [...withPreparation(decision.stages, plan), ...plan.stages],
       notes: [...decision.notes, ...plan.notes, ...(await packageNotes(resolved.cluster)), ...plan.warnings],
       ...(plan.warnings.length > 0 && {
         warnings: [...(decision.warnings ?? []), ...plan.warnings],
@@ -60,16 +60,19 @@ function requireAssignedHosts({ only = [], cluster, connections }: Run, assignme
   }
 }
 
-/** The secrets come after the directories and before the other files, so that no version on a host names a secret that it lacks. */
-function withSecrets(stages: readonly Stage[], secrets: ApplicationsPlan['secrets']): readonly Stage[] {
-  if (secrets.length === 0) return stages;
+/**
+ * The pins come after the directories and before any upload. The secrets come before the other files, so that no version on a host names a
+ * secret that it lacks.
+ */
+export function withPreparation(stages: readonly Stage[], { pins, secrets }: ApplicationsPlan): readonly Stage[] {
+  if (pins.length + secrets.length === 0) return stages;
   if (!stages.some(({ id }) => id === 'prepare'))
-    return [{ id: 'prepare', title: 'Prepare the hosts', actions: secrets, width: 'all', after: [] }, ...stages];
+    return [{ id: 'prepare', title: 'Prepare the hosts', actions: [...pins, ...secrets], width: 'all', after: [] }, ...stages];
   return stages.map((stage) => {
+    const dirs = stage.actions.filter(({ kind }) => kind === 'dir');
     const files = stage.actions.filter(({ kind }) => kind === 'file');
-    return stage.id === 'prepare'
-      ? { ...stage, actions: [...stage.actions.filter((action) => !files.includes(action)), ...secrets, ...files] }
-      : stage;
+    const others = stage.actions.filter(({ kind }) => kind !== 'dir' && kind !== 'file');
+    return stage.id === 'prepare' ? { ...stage, actions: [...dirs, ...pins, ...others, ...secrets, ...files] } : stage;
   });
 }
 

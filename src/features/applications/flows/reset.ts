@@ -1,6 +1,7 @@
 // applications reset: the only command that deletes a single checkpoint.
 import { AppError } from '../../../errors/app-error.js';
 import type { Cluster } from '../../../model/cluster.js';
+import type { HostFacts } from '../../../model/facts.js';
 import { actionHead, type Action, type ActionReport, type Stage } from '../../../model/plan/action.js';
 import { applicationComponentOf } from '../../../model/queries/applications.js';
 import { planStop, startStage } from '../../../plan/services.js';
@@ -12,8 +13,8 @@ import { reconcile, type ApplyResult, type ReconcileDecision } from '../../../ru
 import { withCommandRun, type Run } from '../../../run/run.js';
 import { refuseUnknown } from '../../../run/scope.js';
 import { runsPlannedFiles } from '../../../service-files/fingerprint.js';
-import { applicationsOf, usesSpark } from '../model/settings.js';
-import { deployedApplicationsOf } from '../plan/deployed.js';
+import { applicationsOf, hasInstances, hostsOf, usesSpark } from '../model/settings.js';
+import { deployedApplicationsOf, type DeployedApplication } from '../plan/deployed.js';
 import { applicationExecutors } from './executors.js';
 import { formatList } from '../../../util/text.js';
 import { batchIdWarnings } from '../model/consequences.js';
@@ -35,8 +36,15 @@ export function resetApplications(options: FlowOptions & { readonly names: reado
     );
   const finish = ({ actions, notes }: ApplyResult, { cluster }: Run): Outcome<ResetResult> =>
     successOutcome(cluster.name, { changes: actions.filter(({ outcome }) => outcome === 'changed').length, actions, notes });
-  const decide = (observed: ClusterObservation): ReconcileDecision => decideReset(names, observed);
-  const spec = { command: 'applications reset', subject: names, installs: null, validate, hostPolicy: SKIP_UNREACHABLE };
+  const decide = (observed: ClusterObservation): ReconcileDecision => decideReset(names, observed, options.limit);
+  const spec = {
+    command: 'applications reset',
+    subject: names,
+    installs: null,
+    comparesCode: true,
+    validate,
+    hostPolicy: SKIP_UNREACHABLE,
+  };
   return withCommandRun(spec, options, (run) =>
     withParticipants(run, [{ executors: applicationExecutors(env) }], (current) =>
       reconcile(current, { decide, finish }, { allow: [], planOnly: false }),
@@ -49,8 +57,8 @@ const sinkWarning = (name: string, output: string): string =>
 
 type Observed = Pick<ClusterObservation, 'resolved' | 'facts'>;
 
-export function decideReset(names: readonly string[], observed: Observed): ReconcileDecision {
-  const plans = names.map((name) => planReset(name, observed));
+export function decideReset(names: readonly string[], observed: Observed, limit: readonly string[] = []): ReconcileDecision {
+  const plans = names.flatMap((name) => instancesToReset(name, observed, limit)).map(planReset);
   const components: readonly string[] = names.map(applicationComponentOf);
   const reset: Stage = {
     id: 'reset',
@@ -80,17 +88,26 @@ interface PlannedReset {
   readonly effect: string;
 }
 
-function planReset(name: string, { resolved, facts }: Observed): PlannedReset {
-  const deployed = deployedApplicationsOf(resolved, facts).find(({ application }) => application.name === name);
-  if (deployed?.host?.host !== deployed?.application.host || deployed?.host === undefined)
-    throw new AppError(
-      'NOT_READY',
-      `Cannot reset ${name}: ${deployed ? `its host ${deployed.application.host} cannot be reached` : 'a standby runs no applications'}.`,
-      {
-        todo: [deployed ? 'If the host is lost, give the application another one in the inventory.' : 'Reset it on the primary.'],
-      },
-    );
+type ObservedInstance = DeployedApplication & { readonly host: HostFacts };
+
+function instancesToReset(name: string, { resolved, facts }: Observed, limit: readonly string[]): readonly ObservedInstance[] {
+  const refuse = (reason: string, todo: string): AppError =>
+    new AppError('NOT_READY', `Cannot reset ${name}: ${reason}.`, { todo: [todo] });
+  const all = deployedApplicationsOf(resolved, facts).filter(({ application }) => application.name === name);
+  if (all[0] === undefined) throw refuse('a standby runs no applications', 'Reset it on the primary.');
+  const declared = hostsOf(all[0].application);
+  const chosen = declared.filter((host) => limit.length === 0 || limit.includes(host));
+  if (chosen.length === 0) throw refuse('it runs on none of the hosts in --limit', `Name one of ${declared.join(', ')}.`);
+  return chosen.map((host) => {
+    const deployed = all.find((one) => one.host?.host === host);
+    if (deployed?.host !== undefined) return { ...deployed, host: deployed.host };
+    throw refuse(`its host ${host} cannot be reached`, 'If the host is lost, give the application another one in the inventory.');
+  });
+}
+
+function planReset(deployed: ObservedInstance): PlannedReset {
   const { placed, host, checkpoint } = deployed;
+  const { name } = deployed.application;
   const component = applicationComponentOf(name);
   const deletesOffsets = usesSpark(deployed.application);
   const effect = deletesOffsets
@@ -112,12 +129,17 @@ function planReset(name: string, { resolved, facts }: Observed): PlannedReset {
   ];
   return {
     action,
-    start: starts ? startStage(component, [placed], [placed]) : null,
+    start: starts
+      ? {
+          ...startStage(component, [placed], [placed]),
+          id: `start:${component}${hasInstances(deployed.application) ? `:${host.host}` : ''}`,
+        }
+      : null,
     notes: [
       ...warnings,
       ...(starts ? [] : [`${name} is stopped, and its checkpoint is deleted when it next starts. Run "fams-ops launch".`]),
     ],
     warnings,
-    effect: `This deletes the checkpoint ${formatList(locations, Infinity)}, ${effect}.`,
+    effect: `This deletes the checkpoint ${formatList(locations, Infinity)}${hasInstances(deployed.application) ? ` on ${host.host}` : ''}, ${effect}.`,
   };
 }

@@ -5,6 +5,7 @@ import type { ApplicationRestore, CheckpointRestoreContext } from '../../backup/
 import { filesOf, locatedEntriesOf } from '../../backup/live/checkpoint-files.js';
 import { AppError } from '../../../errors/app-error.js';
 import { refuseUnknown } from '../../../run/scope.js';
+import { groupBy } from '../../../util/collections.js';
 import { formatLocalTime } from '../../../util/local-time.js';
 import { formatList } from '../../../util/text.js';
 import type { CheckpointChange, Move } from '../model/changes.js';
@@ -43,7 +44,9 @@ export async function planCheckpointRestores(
   const declared = applications.map(({ name }) => name);
   refuseUnknown('application', context.named, declared);
   const plans: ApplicationRestore[] = [];
-  for (const application of applications) {
+  // The instances share their groups. The first one was saved first and is restored last, so that no instance misses a record.
+  const instances = [...groupBy(applications, ({ name }) => name).values()].flatMap((own) => own.toReversed());
+  for (const application of instances) {
     const { name, program } = application;
     const plan = (ofQueries: typeof planNamed): Promise<ApplicationRestore> =>
       program === null ? ofQueries(application, context) : planProgramRestore(application, program, context);
@@ -63,16 +66,34 @@ export async function planCheckpointRestores(
   const changed = applications.filter(({ name }) => plans.some((plan) => plan.name === name && plan.apply !== null));
   await refuseCheckpointsInUse(changed, context);
   const saved = new Set(context.isWholeBackup ? (await locatedEntriesOf(context.backups)).map(({ application }) => application) : []);
-  const undeclared = [...saved].filter((name) => !declared.includes(name));
+  const undeclared = [...saved].filter((id) => !applications.some((one) => one.id === id));
   return [
-    ...plans.filter(({ apply, warnings }) => apply !== null || warnings.length > 0),
-    ...undeclared.map((name) =>
-      unchanged(
+    ...[...groupBy(plans, ({ name }) => name).values()]
+      .map(combined)
+      .filter(({ apply, warnings }) => apply !== null || warnings.length > 0),
+    ...undeclared.map((id) => {
+      const [name = id, instance] = id.split('_');
+      const what = instance === undefined ? 'its checkpoint' : `the files of its instance ${instance}`;
+      return unchanged(
         name,
-        `The backup has its checkpoint, but this cluster does not run it. Once it is declared, restore with --applications ${name}.`,
-      ),
-    ),
+        `The backup has ${what}, but this cluster does not run it. Once it is declared, restore with --applications ${name}.`,
+      );
+    }),
   ];
+}
+
+/** The plans of one application's instances, which are applied in their order. */
+function combined(plans: readonly [ApplicationRestore, ...ApplicationRestore[]]): ApplicationRestore {
+  const applied = plans.filter(({ apply }) => apply !== null);
+  const overlap = 'Its instances were saved one after another, so some may process records again that their files have counted.';
+  const applyAll = async (): Promise<void> => {
+    for (const { apply } of applied) await apply?.();
+  };
+  return {
+    ...(applied[0] ?? plans[0]),
+    warnings: [...new Set(plans.flatMap(({ warnings }) => warnings)), ...(applied.length > 1 ? [overlap] : [])],
+    apply: applied.length === 0 ? null : applyAll,
+  };
 }
 
 async function planNamed(application: ApplicationCheckpoint, context: CheckpointRestoreContext): Promise<ApplicationRestore> {

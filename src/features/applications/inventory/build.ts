@@ -4,7 +4,7 @@ import { formatConfigValue, formatConfigValues } from '../../../inventory/text/c
 import type { Cluster } from '../../../model/cluster.js';
 import { isObject } from '../../../util/json.js';
 import { withApplicationRoles } from '../model/placement.js';
-import type { Application, SparkStorage } from '../model/settings.js';
+import { usesJvm, type Application, type SparkStorage } from '../model/settings.js';
 import { APPLICATION_DEFAULTS, storageSchema, type ApplicationEntry } from './schema.js';
 import { parseDurationMs } from '../../../util/units.js';
 
@@ -38,7 +38,7 @@ export function applicationSettingsOf(
 ): Partial<Pick<Cluster, 'applications' | 'sparkStorage' | 'hosts'>> {
   const sparkStorage = sparkStorageOf(inventory);
   const applications = (inventory.applications ?? []).map((entry, i) => buildApplication(entry, i, context));
-  const hosts = withApplicationRoles(context.hosts, applications, ({ host }) => host);
+  const hosts = withApplicationRoles(context.hosts, applications);
   return { ...(sparkStorage !== undefined && { sparkStorage }), ...(applications.length > 0 && { applications, hosts }) };
 }
 
@@ -52,8 +52,10 @@ function buildApplication(entry: ApplicationEntry, i: number, { hosts, source, r
   const { cores, memory, executorMemory, python } = APPLICATION_DEFAULTS;
   const asWritten = (key: 'config' | 'env'): Readonly<Record<string, string>> =>
     formatConfigValues(entry[key], ['applications', i, key], source);
-  const wordsOf = (key: 'args' | 'command'): readonly string[] =>
+  const wordsOf = (key: 'args' | 'command' | 'before'): readonly string[] =>
     (entry[key] ?? []).map((value, j) => formatConfigValue(value, ['applications', i, key, j], source));
+  const nameOf = (written: string): string => hosts.find((host) => [host.name, host.address].includes(written))?.name ?? written;
+  const placed = (entry.hosts ?? [entry.host ?? hosts[0]?.name ?? '']).map(nameOf);
   return {
     name,
     program: {
@@ -73,7 +75,11 @@ function buildApplication(entry: ApplicationEntry, i: number, { hosts, source, r
     everyMs: entry.every === undefined ? null : parseDurationMs(entry.every),
     ...(entry.state === 'cache' && { state: entry.state }),
     user,
-    host: hosts.find((host) => [host.name, host.address].includes(entry.host ?? host.name))?.name ?? entry.host ?? '',
+    host: placed[0] ?? '',
+    ...(placed.length > 1 && { hosts: placed }),
+    ...(entry.ready !== undefined && { ready: entry.ready }),
+    ...(entry.before !== undefined && { before: wordsOf('before') }),
+    ...(entry.memory !== undefined && !usesJvm({ kind: kindOf(entry) }) && { memoryLimit: entry.memory }),
     cores: entry.cores ?? cores,
     memory: entry.memory ?? memory,
     executorMemory: entry.executorMemory ?? executorMemory,

@@ -3,9 +3,10 @@ import { nearestName } from '../../../errors/nearest.js';
 import type { FeatureRuleContext } from '../../../inventory/feature-context.js';
 import { validateEnvVarName } from '../../../inventory/schema/fields.js';
 import { kafkaGenerationOf } from '../../../kafka/index.js';
+import type { Cluster } from '../../../model/cluster.js';
 import { isApplication } from '../../../model/queries/applications.js';
 import { sparkGenerationOf, supportedSparkVersions } from '../../streaming/index.js';
-import { applicationsOf, isPython, sharedStorageOf, usesJvm, usesSpark, type Application } from '../model/settings.js';
+import { applicationsOf, hostsOf, isPython, sharedStorageOf, usesJvm, usesSpark, type Application } from '../model/settings.js';
 import { RESERVED_APPLICATION_PROPERTIES } from '../model/spark-properties.js';
 import { APPLICATION_VARIABLES, KAFKA_4_VARIABLES, referencesIn } from '../model/variables.js';
 import { checkPackages } from './packages.js';
@@ -28,10 +29,9 @@ export function checkApplications(context: FeatureRuleContext): void {
   checkStorage(context);
   checkPackages(context);
   const applications = applicationsOf(cluster);
-  const hosts = cluster.hosts.map(({ name }) => name);
   for (const [i, application] of applications.entries()) {
     const report: Report = (keys, message, hint) => problems.error(['applications', i, ...keys], message, hint);
-    const { name, host } = application;
+    const { name } = application;
     if (applications.findIndex((other) => other.name === name) < i)
       report(['name'], 'is the name of another application', 'Choose another name.');
     if (isApplication(name) || specs.some((spec) => spec.name === name))
@@ -40,14 +40,39 @@ export function checkApplications(context: FeatureRuleContext): void {
         'would be mistaken for a component in commands such as "restart"',
         isApplication(name) ? 'Choose a name that does not start with app-.' : `Choose another name, such as my-${name}.`,
       );
-    if (context.hostsValid && !hosts.includes(host))
-      report(['host'], 'is not in the inventory', suggest(host, hosts, `Use one of: ${hosts.join(', ')}.`));
-    checkProgram(application, context, report, (key) => context.source.has(['applications', i, key]));
+    const has = (key: string): boolean => context.source.has(['applications', i, key]);
+    checkHosts(application, context, report, has);
+    checkReadyPort(application, applications.slice(0, i), cluster, report);
+    checkProgram(application, context, report, has);
     checkUser(application, context, report);
     const warn: Report = (keys, ...rest) => problems.warning(['applications', i, ...keys], ...rest);
     checkVariables(application, report, warn);
     checkReferences(application, context, warn);
   }
+}
+
+function checkHosts(application: Application, context: FeatureRuleContext, report: Report, has: (key: string) => boolean): void {
+  const known = context.cluster.hosts.map(({ name }) => name);
+  if (has('host') && has('hosts')) report(['host'], 'cannot be combined with hosts', 'List that host in hosts, and remove this key.');
+  for (const [j, host] of hostsOf(application).entries()) {
+    const keys = has('hosts') ? ['hosts', j] : ['host'];
+    if (hostsOf(application).indexOf(host) < j) report(keys, 'is listed twice', 'A host runs one instance. Remove this entry.');
+    else if (context.hostsValid && !known.includes(host))
+      report(keys, 'is not in the inventory', suggest(host, known, `Use one of: ${known.join(', ')}.`));
+  }
+}
+
+/** Whatever else has the port would pass the probe in the program's place. */
+function checkReadyPort(application: Application, earlier: readonly Application[], { hosts }: Cluster, report: Report): void {
+  const port = application.ready?.port;
+  if (port === undefined) return;
+  const [owner] = hosts
+    .filter(({ name }) => hostsOf(application).includes(name))
+    .flatMap(({ name, roles, settings }) => [
+      ...earlier.filter((other) => other.ready?.port === port && hostsOf(other).includes(name)).map((other) => `${other.name} on ${name}`),
+      ...roles.filter((role) => Object.values(settings[role]?.ports ?? {}).includes(port)).map((role) => `${role} on ${name}`),
+    ]);
+  if (owner !== undefined) report(['ready', 'port'], `is also the port of ${owner}`, 'Give one of them another port.');
 }
 
 function checkStorage({ cluster, problems, hostsValid }: FeatureRuleContext): void {
@@ -74,7 +99,13 @@ function checkProgram(application: Application, { cluster }: FeatureRuleContext,
   const hasInvalidModule = has('module') && program.module === null;
   if (!isPython(program) && !hasInvalidModule) refuse(['requirements', 'python', 'module'], 'applies only to a Python script');
   if (program.kind === 'pyspark') refuse(['class'], 'has no effect on a Python script');
-  if (!usesJvm(program)) refuse(['class', 'packages', 'jars', 'memory', 'jvmOptions'], 'applies only to a Spark or Java application');
+  if (!usesJvm(program)) refuse(['class', 'packages', 'jars', 'jvmOptions'], 'applies only to a Spark or Java application');
+  if (usesSpark(application)) refuse(['hosts', 'ready', 'before'], 'applies only to type: java, python or command');
+  else if (application.everyMs !== null) {
+    refuse(['ready'], 'cannot be combined with every, because a job is not ready between its runs');
+    if (application.hosts !== undefined)
+      report(['hosts'], 'cannot be combined with every, because each host would run the job', 'Use host instead.');
+  }
   if (program.kind !== 'command' && has('command')) report(['command'], 'applies only to type: command', 'Set that type, or use args.');
   if (application.restart === 'always' && application.everyMs !== null)
     report(['restart'], 'cannot be always with every', 'Use every for a job that ends, and restart for one that should not.');
@@ -107,7 +138,7 @@ function checkUser({ user }: Application, { cluster }: FeatureRuleContext, repor
     report(['user'], 'is not in users', suggest(user, names, 'Add it to users, with the topics that the application reads and writes.'));
 }
 
-function checkVariables({ env, secretsEnv, args, program }: Application, report: Report, warn: Report): void {
+function checkVariables({ env, secretsEnv, args, program, before = [] }: Application, report: Report, warn: Report): void {
   for (const [key, variables] of Object.entries({ env, secretsEnv }))
     for (const name of Object.keys(variables)) {
       const fault = validateEnvVarName(name);
@@ -121,7 +152,7 @@ function checkVariables({ env, secretsEnv, args, program }: Application, report:
     else if (PLAIN_SECRET.test(name) && !/(file|path|url)$/i.test(name))
       warn(['env', name], 'looks like a secret, and would be shown in plans', 'Move it to secretsEnv.');
   }
-  for (const [key, words] of Object.entries({ args, command: program.command }))
+  for (const [key, words] of Object.entries({ args, command: program.command, before }))
     for (const [j, text] of words.entries()) if (text.includes('\0')) report([key, j], 'contains a NUL character', 'Remove it.');
 }
 

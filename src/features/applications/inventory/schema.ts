@@ -1,7 +1,7 @@
 // The keys `applications` and `spark.storage`.
 import { z } from 'zod';
 import * as fields from '../../../inventory/schema/fields.js';
-import { jvmOptionsSchema, memorySchema, validatedStringSchema } from '../../../inventory/schema/shared.js';
+import { jvmOptionsSchema, memorySchema, portSchema, validatedStringSchema } from '../../../inventory/schema/shared.js';
 import { DAY_MS, parseDurationMs } from '../../../util/units.js';
 
 const { FIELD_PATTERNS } = fields;
@@ -14,6 +14,8 @@ const NAME = '^[a-z][a-z0-9-]{0,39}$';
 const COORDINATES = '^\\w[\\w.-]*:\\w[\\w.-]*:\\w[\\w.+-]*$';
 const CLASS_NAME = /^[\p{L}_$][\p{L}\p{N}_$]*(\.[\p{L}_$][\p{L}\p{N}_$]*)*$/u;
 const S3_URL = '^s3a://[a-z0-9][a-z0-9.-]+(/[\\w.-]+)*/?$';
+
+const HTTP_PATH = "^/([\\w.~!$&'()*+,;=:@/?-]|%[0-9A-Fa-f]{2})*$";
 
 const validateName = fields.patternValidator(
   NAME,
@@ -93,6 +95,27 @@ const applicationSchema = z.strictObject({
     .meta({ description: 'The user whose ACLs the application gets. Required on Kafka 4, unless access is open.' })
     .optional(),
   host: z.string().meta({ description: 'Name of the host that runs the application, or its driver. Default: the first host.' }).optional(),
+  hosts: z
+    .array(z.string())
+    .min(1)
+    .meta({ description: 'In place of host: the hosts that each run one instance of a java, python or command program.' })
+    .optional(),
+  ready: z
+    .strictObject({
+      port: portSchema.meta({ description: 'The TCP port on which the program listens.' }),
+      path: validatedStringSchema(
+        fields.patternValidator(HTTP_PATH, 'is not the path of a URL', 'Use a path such as /health.'),
+        'A path that must respond to an HTTP GET with a status of 2xx. Default: a TCP connection is enough.',
+        { pattern: HTTP_PATH },
+      ).optional(),
+    })
+    .meta({ description: 'When an instance is ready. An update waits for that, and an instance that stays unready is restarted.' })
+    .optional(),
+  before: z
+    .array(scalar)
+    .min(1)
+    .meta({ description: 'A command that runs once for each new version, before any instance stops, such as [node, migrate.js].' })
+    .optional(),
   files: z
     .array(localPath('A file or directory.'))
     .meta({ description: 'Further files and directories to install beside the script or jar.' })
@@ -114,7 +137,10 @@ const applicationSchema = z.strictObject({
     .max(1024)
     .meta({ description: 'Total number of cores for Spark tasks.', default: APPLICATION_DEFAULTS.cores })
     .optional(),
-  memory: memorySchema('Maximum heap size of the driver, or of the plain JVM program.', APPLICATION_DEFAULTS.memory),
+  memory: memorySchema(
+    'Maximum heap size of the driver, or of the plain JVM program. For python and command, the limit of all its processes together; by default they have none.',
+    APPLICATION_DEFAULTS.memory,
+  ),
   executorMemory: memorySchema('Heap size of each executor. Only with spark.storage.', APPLICATION_DEFAULTS.executorMemory),
   jvmOptions: jvmOptionsSchema.meta({ description: 'Additional JVM options of the driver, or of the plain JVM program.' }).optional(),
   config: z.record(z.string(), scalar).meta({ description: 'Spark properties, such as spark.sql.shuffle.partitions.' }).optional(),

@@ -14,7 +14,7 @@ import {
   type Refusals,
 } from '../model/access.js';
 import { findApplication } from '../model/settings.js';
-import { clientPortKey } from '../../../kafka/index.js';
+import { clientPortKey, CONTROLLER } from '../../../kafka/index.js';
 
 export const ACCESS_READ_MS = 20_000;
 
@@ -23,6 +23,7 @@ const DENIAL =
 const RESOURCES: Readonly<Record<string, Denial['on']>> = { Group: 'group', Topic: 'topic', TransactionalId: 'transactions' };
 const OPERATIONS = ['describe', 'read', 'write', 'create'] as const;
 const HANDSHAKE = /^(\S+ [\d:]+),.*? Failed authentication with \S+ \(channelId=\S+:(\d+)-(\S+):\d+-[\d-]+\) \(SSL/;
+const OLD_REQUEST = /^(\S+ [\d:]+),.*? Closing socket for \S+:(\d+)-(\S+):\d+-[\d-]+ .*\((\w+)\) and unsupported version (\d+)/;
 const START = /^\S+ fams-ops: starting (the application|version \w+)$/;
 
 /** Both times are local to the host, so their difference needs no zone. */
@@ -41,6 +42,10 @@ export function parseRefusals(output: string, ports: readonly number[]): Refusal
     handshakes: lines.flatMap((line) => {
       const [, time = '', port, client = ''] = HANDSHAKE.exec(line) ?? [];
       return ports.includes(Number(port)) ? [{ client, ageMs: toMs(now) - toMs(time) }] : [];
+    }),
+    oldRequests: lines.flatMap((line) => {
+      const [, time = '', port, client = '', api = '', version = ''] = OLD_REQUEST.exec(line) ?? [];
+      return ports.includes(Number(port)) ? [{ client, ageMs: toMs(now) - toMs(time), request: `${api} v${version}` }] : [];
     }),
   };
 }
@@ -71,21 +76,25 @@ async function run(
 export const readOutputs = async ({ instance, layout }: PlacedInstance, live: LiveCluster): Promise<HostOutputs> =>
   parseOutputs(await run(live, instance.host.name, 'application-output', layout.service.base));
 
-/** Asks the brokers that can be reached. Those of Kafka 0.8 refuse nobody. */
+/** Asks the nodes that can be reached. A controller logs the denials of what a broker forwards to it. Kafka 0.8 refuses nobody. */
 export async function readRefusals(resolved: ResolvedCluster, live: LiveCluster): Promise<Refusals> {
   const { hasLegacyClient, brokerPort } = sparkGenerationOf(resolved.cluster);
-  const brokers = hasLegacyClient
-    ? []
-    : placedInstancesOf(resolved, KAFKA_COMPONENT).filter(({ instance }) => live.isReachable(instance.host.name));
+  const nodes = (hasLegacyClient ? [] : [KAFKA_COMPONENT, CONTROLLER])
+    .flatMap((component) => placedInstancesOf(resolved, component))
+    .filter(({ instance }) => live.isReachable(instance.host.name));
   const all = await Promise.all(
-    brokers.map(async ({ instance: { host, settings }, layout }) =>
+    nodes.map(async ({ instance: { host, settings }, layout }) =>
       parseRefusals(
         await run(live, host.name, 'application-refusals', layout.service.logs[0] ?? ''),
         [clientPortKey(resolved.cluster.access), brokerPort].flatMap((port) => settings.ports[port] ?? []),
       ),
     ),
   );
-  return { denials: all.flatMap(({ denials }) => denials), handshakes: all.flatMap(({ handshakes }) => handshakes) };
+  return {
+    denials: all.flatMap(({ denials }) => denials),
+    handshakes: all.flatMap(({ handshakes }) => handshakes),
+    oldRequests: all.flatMap(({ oldRequests }) => oldRequests),
+  };
 }
 
 /** Null also if a log cannot be read, which must not end a launch. application.access then says that it could not look. */

@@ -29,3 +29,23 @@ export const writeAssignedAddress = (name: string, address: string | null, resol
       if ((await client.exists(path.slice(0, index))) === null) await client.create(path.slice(0, index), Buffer.alloc(0), 'persistent');
     return client.create(path, Buffer.from(address), 'persistent');
   });
+
+/** The hosts of a stage proceed in parallel, and each changes the same znode. The cluster lock keeps other writers away. */
+let lastChange: Promise<unknown> = Promise.resolve();
+
+export function changeAssignedAddresses(...request: Parameters<typeof applyChange>): Promise<void> {
+  const change = lastChange.then(() => applyChange(...request));
+  lastChange = change.catch(() => undefined);
+  return change;
+}
+
+async function applyChange(
+  name: string,
+  { added, removed }: { readonly added: string | null; readonly removed: readonly string[] },
+  resolved: ResolvedCluster,
+  live: LiveCluster,
+): Promise<void> {
+  const current = (await readAssignedAddresses(resolved, live)).get(name)?.split(',') ?? [];
+  const addresses = new Set([...current, added ?? ''].filter((address) => address !== '' && !removed.includes(address)));
+  await writeAssignedAddress(name, [...addresses].join(), resolved, live);
+}

@@ -2,14 +2,20 @@
 import { loadRemoteScript, requireScriptSuccess } from '../../../hosts/session/scripts.js';
 import type { ServiceDefinition } from '../../../model/component.js';
 import type { HostSession } from '../../../model/session.js';
-import { parseApplicationState, parseFailure, parseRejection, type ApplicationState, type Failure } from '../model/state.js';
+import { isReady, parseApplicationState, parseFailure, parseRejection, type ApplicationState, type Failure } from '../model/state.js';
 
 const REQUEST_TIMEOUT_MS = 20_000;
+/** The launcher writes its state every second. */
+const FRESH_MS = 5000;
 
 export interface ApplicationReport {
   /** Null unless the current process has written it. */
   readonly state: ApplicationState | null;
   readonly isFinished: boolean;
+  /** Whether it is ready, by a state that the launcher has written just now. */
+  readonly isServing: boolean;
+  /** False if it is not installed, was stopped, or keeps failing, so that waiting for it is pointless. */
+  readonly isExpectedUp: boolean;
   /** How often the process has exited under its current supervisor. */
   readonly exits: number;
   /** Whether any version has ever started on this host. */
@@ -39,8 +45,11 @@ export function parseApplicationReport(output: string): ApplicationReport {
   const isInBackoff = file('retry') !== null;
   const tried = file('trial')?.split('\n')[0];
   const rejected = file('rejected');
+  const current = !isInBackoff && String(state?.pid) === file('child')?.split(' ')[0] ? state : null;
   return {
-    state: !isInBackoff && String(state?.pid) === file('child')?.split(' ')[0] ? state : null,
+    state: current,
+    isServing: isReady(current) && Number(file('now')) * 1000 - Date.parse(current?.at ?? '') < FRESH_MS,
+    isExpectedUp: (file('child') !== null || isInBackoff) && file('down') === null && file('failing') === null && current?.state !== 'held',
     isFinished: file('finished') !== null,
     exits: Number(file('restarts')) + (isInBackoff ? 1 : 0),
     hasFallback: (file('versions/fallbacks') ?? '') !== '',

@@ -2,15 +2,22 @@ import { AppError } from '../../../errors/app-error.js';
 import type { HostName } from '../../../model/cluster.js';
 import type { ComponentRuntime } from '../../../model/component-runtime.js';
 import type { GatePollResult, ReadinessGate } from '../../../model/live.js';
-import { ANY_APPLICATION, applicationNameOf, type ApplicationComponent } from '../../../model/queries/applications.js';
+import {
+  ANY_APPLICATION,
+  applicationComponentOf,
+  applicationNameOf,
+  type ApplicationComponent,
+} from '../../../model/queries/applications.js';
 import { placedInstancesOf } from '../../../model/queries/instances.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
+import { findApplication } from '../model/settings.js';
 import { applicationAccess } from '../checks/access.js';
 import { applicationChecks } from '../checks/running.js';
-import { checkpointRemedy, deletedRecordsRemedy, REASSIGN_REMEDY } from '../model/remedies.js';
-import type { Failure } from '../model/state.js';
+import { deletedRecordsRemedy, holdRemedy } from '../model/remedies.js';
+import { isReady, type Failure } from '../model/state.js';
 import { readApplicationReport, type ApplicationReport } from './report.js';
 import type { AccessProblem } from '../model/access.js';
+import { applicationStopRisks } from './stop-risks.js';
 import { readAccessProblem } from './access.js';
 
 /** The first batch may have a long backlog. */
@@ -28,9 +35,9 @@ export const applicationRuntimeOf = (component: ApplicationComponent): Component
     readinessGateOf(
       applicationNameOf(component),
       resolved,
-      placedInstancesOf(resolved, component).find(({ instance }) => hosts.includes(instance.host.name)),
+      placedInstancesOf(resolved, component).filter(({ instance }) => hosts.includes(instance.host.name)),
     ),
-  stopRisks: () => Promise.resolve({ risks: [], detail: 'the application resumes from its checkpoint' }),
+  stopRisks: applicationStopRisks,
   lastToStop: () => Promise.resolve(null),
   checks: [...applicationChecks, applicationAccess],
 });
@@ -62,40 +69,48 @@ export function applicationFailedError(
 export const accessError = (name: string, host: HostName, { message, fix }: AccessProblem, outcome = ''): AppError =>
   new AppError('SERVICE_FAILED', `Application ${name} ${message}.${outcome}`, { where: { host }, todo: [fix.fix] });
 
-function readinessGateOf(name: string, resolved: ResolvedCluster, placed: PlacedInstance | undefined): ReadinessGate {
+function readinessGateOf(name: string, resolved: ResolvedCluster, placed: readonly PlacedInstance[]): ReadinessGate {
+  const polls = placed.map((one) => instancePollOf(name, resolved, one));
+  const isOneOfSeveral = placed.length === 1 && findApplication(resolved.cluster, applicationComponentOf(name))?.hosts !== undefined;
+  return {
+    waitsFor: `application ${name} to work${isOneOfSeveral ? ` on ${placed[0]?.instance.host.name ?? ''}` : ''}`,
+    deadlineMs: READY_TIMEOUT_MS,
+    poll: async (live, elapsedMs) => {
+      const results = await Promise.all(polls.map((poll) => poll(live, elapsedMs)));
+      return results.find(({ done }) => !done) ?? results[0] ?? { done: true, detail: 'it is not on these hosts' };
+    },
+  };
+}
+
+function instancePollOf(name: string, resolved: ResolvedCluster, placed: PlacedInstance): ReadinessGate['poll'] {
   let exitsBefore: number | undefined;
   let firstPid: number | undefined;
   let searchedAtMs = 0;
-  return {
-    waitsFor: `application ${name} to work`,
-    deadlineMs: READY_TIMEOUT_MS,
-    poll: async (live, elapsedMs) => {
-      if (placed === undefined) return { done: true, detail: 'it is not on these hosts' };
-      const host = placed.instance.host.name;
-      const report = await readApplicationReport(live.session(host), placed.layout.service, live.signal);
-      exitsBefore ??= report.exits;
-      // After one failure, an earlier version may take over, or the cause may have passed.
-      const hasFailed = report.hasFallback ? report.exits - exitsBefore >= 2 : report.exits > 0;
-      firstPid ??= report.state?.pid;
-      const result = judge(report, { name, host, elapsedMs, hasRunAgain: report.state?.pid !== firstPid });
-      const hasFailedRun = report.state?.state === 'waiting' && report.state.schedule?.failure !== undefined;
-      if (hasFailedRun || (hasFailed && !result.done && report.state?.state !== 'held')) {
-        const problem = await readAccessProblem(placed, resolved, live, {
-          crashedWithinMs: elapsedMs + BEFORE_GATE_MS,
-          failure: report.lastFailure.summary,
-        });
-        throw applicationFailedError(name, host, `on ${host} has failed`, report.rejection ?? report.lastFailure, problem);
-      }
-      if (report.rejection === null && (result.done || (report.state !== null && elapsedMs - searchedAtMs >= SEARCH_EVERY_MS))) {
-        searchedAtMs = elapsedMs;
-        const problem = await readAccessProblem(placed, resolved, live);
-        if (problem === null || problem.kind === 'was-denied') return result;
-        // The confirmation of the update rolls it back.
-        if (report.isOnTrial) return { done: true, detail: `it ${problem.message}` };
-        throw accessError(name, host, problem);
-      }
-      return result;
-    },
+  return async (live, elapsedMs) => {
+    const host = placed.instance.host.name;
+    const report = await readApplicationReport(live.session(host), placed.layout.service, live.signal);
+    exitsBefore ??= report.exits;
+    // After one failure, an earlier version may take over, or the cause may have passed.
+    const hasFailed = report.hasFallback ? report.exits - exitsBefore >= 2 : report.exits > 0;
+    firstPid ??= report.state?.pid;
+    const result = judge(report, { name, host, resolved, elapsedMs, hasRunAgain: report.state?.pid !== firstPid });
+    const hasFailedRun = report.state?.state === 'waiting' && report.state.schedule?.failure !== undefined;
+    if (hasFailedRun || (hasFailed && !result.done && report.state?.state !== 'held')) {
+      const problem = await readAccessProblem(placed, resolved, live, {
+        crashedWithinMs: elapsedMs + BEFORE_GATE_MS,
+        failure: report.lastFailure.summary,
+      });
+      throw applicationFailedError(name, host, `on ${host} has failed`, report.rejection ?? report.lastFailure, problem);
+    }
+    if (report.rejection === null && (result.done || (report.state !== null && elapsedMs - searchedAtMs >= SEARCH_EVERY_MS))) {
+      searchedAtMs = elapsedMs;
+      const problem = await readAccessProblem(placed, resolved, live);
+      if (problem === null || problem.kind === 'was-denied') return result;
+      // The confirmation of the update rolls it back.
+      if (report.isOnTrial) return { done: true, detail: `it ${problem.message}` };
+      throw accessError(name, host, problem);
+    }
+    return result;
   };
 }
 
@@ -104,17 +119,24 @@ function judge(
   {
     name,
     host,
+    resolved,
     elapsedMs,
     hasRunAgain,
-  }: { readonly hasRunAgain: boolean; readonly name: string; readonly host: HostName; readonly elapsedMs: number },
+  }: {
+    readonly resolved: ResolvedCluster;
+    readonly hasRunAgain: boolean;
+    readonly name: string;
+    readonly host: HostName;
+    readonly elapsedMs: number;
+  },
 ): GatePollResult {
-  if (isFinished || state?.state === 'running') return { done: true, detail: isFinished ? 'it has finished' : 'it is running' };
+  if (isFinished || isReady(state)) return { done: true, detail: isFinished ? 'it has finished' : 'it is running' };
   const hasSucceeded = state?.schedule?.succeededAt !== undefined && state.schedule.failure === undefined;
   // A run that outlasts its interval is followed by the next at once.
   if (state?.state === 'waiting' || (state?.state === 'starting' && hasSucceeded && hasRunAgain))
     return { done: true, detail: 'it waits for its next run' };
-  if (state?.cause === 'checkpoint' || (state?.cause === 'unassigned' && elapsedMs > ASSIGNMENT_MS)) {
-    const { fix } = state.cause === 'checkpoint' ? checkpointRemedy(name, state) : REASSIGN_REMEDY;
+  if (state?.cause === 'checkpoint' || state?.cause === 'disk' || (state?.cause === 'unassigned' && elapsedMs > ASSIGNMENT_MS)) {
+    const { fix } = holdRemedy(findApplication(resolved.cluster, applicationComponentOf(name)) ?? { name }, host, state);
     throw new AppError('NOT_READY', `Application ${name} does not start, because ${state.reason ?? ''}.`, { where: { host }, todo: [fix] });
   }
   if (rejection !== null) return { done: false, detail: 'the new version has failed, and the previous one is starting' };

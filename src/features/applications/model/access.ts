@@ -18,10 +18,17 @@ export interface Denial {
   readonly ageMs: number;
 }
 
-/** From the logs of the brokers. */
+interface RefusedConnection {
+  readonly client: string;
+  readonly ageMs: number;
+}
+
+/** From the logs of the brokers and controllers. */
 export interface Refusals {
   readonly denials: readonly Denial[];
-  readonly handshakes: readonly { readonly client: string; readonly ageMs: number }[];
+  readonly handshakes: readonly RefusedConnection[];
+  /** Of a version that Kafka has removed. */
+  readonly oldRequests: readonly (RefusedConnection & { readonly request: string })[];
 }
 
 export interface ProgramOutput {
@@ -49,7 +56,7 @@ export interface AccessEvidence extends HostOutputs {
 
 export interface AccessProblem {
   /** `was-denied`: the inventory allows it by now, but some clients give up at their first denial. */
-  readonly kind: 'denied' | 'was-denied' | 'no-tls' | 'wrong-address';
+  readonly kind: 'denied' | 'was-denied' | 'no-tls' | 'too-old' | 'wrong-address';
   /** Completes `Application NAME`. */
   readonly message: string;
   readonly fix: Remedy;
@@ -79,7 +86,12 @@ const EXAMPLE_ADDRESS = /(?<![\w.-])(localhost|\[?::1\]?|127\.0\.0\.1|kafka[\w-]
 export function findAccessProblem(subject: Subject, evidence: AccessEvidence): AccessProblem | null {
   const own = evidence.outputs.get(subject.application.name);
   if (own === undefined) return null;
-  return findDenial(subject, evidence, own) ?? findWrongAddress(subject, own) ?? findMissingTls(subject, evidence, own);
+  return (
+    findDenial(subject, evidence, own) ??
+    findWrongAddress(subject, own) ??
+    findOldClient(subject, evidence, own) ??
+    findMissingTls(subject, evidence, own)
+  );
 }
 
 function findDenial(
@@ -90,7 +102,8 @@ function findDenial(
   const principal = principalOf(application, cluster, host);
   const acls = requiredAclsOf(principal);
   // Clients try to create topics that exist, and the launcher describes the topics of Spark's sources on other clusters.
-  const isHarmless = ({ on, operation }: Denial): boolean => operation === 'create' || (on === 'topic' && usesSpark(application));
+  const isHarmless = ({ on, operation, name }: Denial): boolean =>
+    (operation === 'create' && !isStreamsTopic(name)) || (on === 'topic' && usesSpark(application));
   const denials = refusals.denials
     .filter((one) => one.principal === principal.name && one.ageMs < (crashedWithinMs ?? own.ageMs))
     // The launcher polls this group until the host has its assignment.
@@ -139,10 +152,12 @@ const UUID_SUFFIX = /(?<=.)[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}.*$/;
 const withGeneratedPartAsWildcard = (denial: Denial): Denial =>
   denial.on === 'topic' ? denial : { ...denial, name: denial.name.replace(UUID_SUFFIX, '*') };
 
+/** Kafka Streams creates these itself, and only if they do not exist. */
+const isStreamsTopic = (name: string): boolean => name.endsWith('-changelog') || isRepartitionTopic(name);
+
 function keyOf({ on, operation, name }: Denial): string {
   if (on !== 'topic') return on === 'group' ? 'groups' : on;
-  // Kafka Streams creates these itself.
-  if (operation === 'create' || name.endsWith('-changelog') || isRepartitionTopic(name)) return 'manage';
+  if (operation === 'create' || isStreamsTopic(name)) return 'manage';
   return operation === 'describe' ? 'read or write' : operation;
 }
 
@@ -175,13 +190,17 @@ function findClosedListener(application: Application, cluster: Cluster, lines: r
   return null;
 }
 
-/** A broker logs only the address. The application is blamed if its own log agrees, or if the failures began with it and with no other. */
-function findMissingTls(
+/**
+ * A broker logs only the address. The application is blamed if its own log agrees, or if the failures began with it and with no other.
+ * @returns whom to name in the message; null if it is not to blame
+ */
+function culpritOf(
+  connections: readonly RefusedConnection[],
   { application, host }: Subject,
-  { refusals, addresses, outputs, crashedWithinMs, failure = '' }: AccessEvidence,
+  { addresses, outputs, crashedWithinMs, failure = '' }: AccessEvidence,
   own: ProgramOutput,
-): AccessProblem | null {
-  const ages = refusals.handshakes.filter(({ client }) => [host.address, ...addresses].includes(client)).map(({ ageMs }) => ageMs);
+): string | null {
+  const ages = connections.filter(({ client }) => [host.address, ...addresses].includes(client)).map(({ ageMs }) => ageMs);
   const startMs = crashedWithinMs ?? own.ageMs;
   const countBetween = (from: number, to: number): number => ages.filter((age) => age >= from && age < to).length;
   const isScheduled = application.everyMs !== null;
@@ -196,8 +215,24 @@ function findMissingTls(
     (other) => other.isQuiet !== true && other.lines.some((line) => CLOSED_BY_BROKER.test(line)),
   );
   if (!isCertain && (crashedWithinMs === undefined || hasOtherCulprit)) return null;
-  const message = `${isCertain ? 'connects' : 'or another program on its host connects'} to the brokers without TLS, or without the cluster's CA and its certificate${failure.includes('heap space') ? ', which makes a Java client run out of memory' : ''}`;
-  return { kind: 'no-tls', message, fix: connectionRemedy(application) };
+  return isCertain ? '' : 'or another program on its host ';
+}
+
+function findOldClient(subject: Subject, evidence: AccessEvidence, own: ProgramOutput): AccessProblem | null {
+  const { oldRequests } = evidence.refusals;
+  const culprit = culpritOf(oldRequests, subject, evidence, own);
+  if (culprit === null) return null;
+  const { request = '' } = oldRequests.findLast(({ client }) => [subject.host.address, ...evidence.addresses].includes(client)) ?? {};
+  const fix = remedy`Upgrade its Kafka client, or set the broker version in its config to 2.1 or later. Then run ${conditional(ops.launch)}.`;
+  return { kind: 'too-old', message: `${culprit}sends ${request} requests, which Kafka 4 no longer supports`, fix };
+}
+
+function findMissingTls(subject: Subject, evidence: AccessEvidence, own: ProgramOutput): AccessProblem | null {
+  const culprit = culpritOf(evidence.refusals.handshakes, subject, evidence, own);
+  if (culprit === null) return null;
+  const { failure = '' } = evidence;
+  const message = `${culprit}connects to the brokers without TLS, or without the cluster's CA and its certificate${failure.includes('heap space') ? ', which makes a Java client run out of memory' : ''}`;
+  return { kind: 'no-tls', message, fix: connectionRemedy(subject.application) };
 }
 
 const PEM_FILES =

@@ -69,8 +69,11 @@ export interface CheckpointSite {
   request(clusterId: string, changes: readonly CheckpointChange[]): Promise<void>;
 }
 
+/** The state of one instance. */
 export interface ApplicationCheckpoint {
   readonly name: string;
+  /** Names it in a backup, and pairs it with an instance of another cluster. See `checkpointIdOf`. */
+  readonly id: string;
   /** False for a plain JVM program, and on Kafka 0.8. */
   readonly mayHaveQueries: boolean;
   /** Null for a Spark application. */
@@ -92,6 +95,9 @@ export interface ApplicationCheckpoint {
   /** Has the same effect on all hosts; see failovers.ts. */
   countFailover(): Promise<void>;
 }
+
+/** `api`, `api_2` and so on, in the order of `hosts`. No name of an application has an underscore. */
+export const checkpointIdOf = (name: string, index: number): string => (index === 0 ? name : `${name}_${index + 1}`);
 
 export const pendingChangesOf = ({ install, moves }: StoredCheckpoint): readonly CheckpointChange[] =>
   install === null ? moves : [install, ...moves];

@@ -21,12 +21,20 @@ export function applicationPathsOf(name: string, cluster: Cluster, host: Host) {
     scratch: `${dirs.tmp}/${component}`,
     work: `${dirs.base}/spark/applications/${name}`,
     secrets: `${conf}.secrets`,
+    placement: `${conf}.placement.properties`,
     version: `${conf}.version.properties`,
     lastRunVersion: `${run}.current/version.properties`,
     state: `${run}.state`,
     rejected: `${run}.rejected`,
     /** Exists once the checkpoint has content, and has its location. See Checkpoint.java. */
     stamp: `${run}.checkpoint`,
+    /** While it exists, the start script runs the version in its first line. Further lines say why the update has failed. */
+    pinned: `${run}.pinned`,
+    /** The version to go back to, until all instances have been updated. */
+    previous: `${run}.previous`,
+    beforeScript: `${conf}.before-command.sh`,
+    /** The digest of the version for which `before` has last succeeded on this host. */
+    beforeDone: `${run}.before-done`,
     resetRequest: `${run}.reset`,
     changes: `${run}.changes`,
     queries: `${run}.queries`,
@@ -50,5 +58,5 @@ export function placeRootsOf(application: Application, cluster: Cluster, host: H
 export const checkpointOf = (application: Application, cluster: Cluster, host: Host): string =>
   placeRootsOf(application, cluster, host).checkpoint;
 
-/** On Kafka 0.8, the children of this znode have the addresses of the applications' hosts. */
+/** On Kafka 0.8, the children of this znode have the addresses of each application's hosts, separated by commas. */
 export const assignmentsZnodeOf = ({ name }: Pick<Cluster, 'name'>): string => `/fams-ops/${name}/applications`;

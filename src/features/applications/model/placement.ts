@@ -1,7 +1,7 @@
 // Gives hosts the roles of the applications that run on them.
 import type { Cluster, ComponentSettings, Host, HostName } from '../../../model/cluster.js';
 import { applicationComponentOf, isApplication } from '../../../model/queries/applications.js';
-import { applicationsOf, sharedStorageOf, type Application } from './settings.js';
+import { applicationsOf, hostsOf, sharedStorageOf, type Application } from './settings.js';
 
 const settingsOf = ({ memory, jvmOptions }: Application): ComponentSettings => ({
   heap: memory,
@@ -15,10 +15,10 @@ const settingsOf = ({ memory, jvmOptions }: Application): ComponentSettings => (
 export const withApplicationRoles = (
   hosts: readonly Host[],
   applications: readonly Application[],
-  hostOf: (application: Application) => HostName,
+  placementOf: (application: Application) => readonly HostName[] = hostsOf,
 ): readonly Host[] =>
   hosts.map((host) => {
-    const own = applications.filter((application) => hostOf(application) === host.name);
+    const own = applications.filter((application) => placementOf(application).includes(host.name));
     const added = own.map((application) => [applicationComponentOf(application.name), settingsOf(application)] as const);
     return {
       ...host,
@@ -34,10 +34,10 @@ export function relocateApplications(cluster: Cluster, isReachable: (host: HostN
   const moves = (application: Application): boolean =>
     !isReachable(application.host) && sharedStorageOf(application, cluster) !== undefined;
   if (substitute === undefined || !applications.some(moves)) return cluster;
-  return { ...cluster, hosts: withApplicationRoles(cluster.hosts, applications, (one) => (moves(one) ? substitute.name : one.host)) };
+  return { ...cluster, hosts: withApplicationRoles(cluster.hosts, applications, (one) => (moves(one) ? [substitute.name] : hostsOf(one))) };
 }
 
 export const withoutApplicationRoles = (cluster: Cluster): Cluster => ({
   ...cluster,
-  hosts: withApplicationRoles(cluster.hosts, [], ({ host }) => host),
+  hosts: withApplicationRoles(cluster.hosts, []),
 });

@@ -1,13 +1,15 @@
-// An application has another principal on each host. Only one of them has ACLs, so the brokers reject a copy on any other host.
+// An application has another principal on each host. Only those of its own hosts have ACLs, so the brokers reject a copy on any other host.
 import type { Cluster, Host, KafkaUser } from '../../../model/cluster.js';
 import { applicationComponentOf, type ApplicationComponent } from '../../../model/queries/applications.js';
 import { SUBJECT_PREFIX } from '../../../model/queries/users.js';
 import { sha256 } from '../../../util/sha256.js';
 import type { Application } from './settings.js';
 
-/** Has a hash of the address, because a common name is limited to 64 characters. */
-export const certificateNameOf = (name: string, { address }: Host): ApplicationComponent =>
-  applicationComponentOf(`${name}.${sha256(address).slice(0, 8)}`);
+/** A hash of the address, because a common name is limited to 64 characters. */
+export const instanceIdOf = ({ address }: Host): string => sha256(address).slice(0, 8);
+
+export const certificateNameOf = (name: string, host: Host): ApplicationComponent =>
+  applicationComponentOf(`${name}.${instanceIdOf(host)}`);
 
 /** The name of the application that the principal belongs to; undefined for any other principal. */
 export const applicationOfPrincipal = (principal: string): string | undefined => /^CN=app-([^.]+)\.[0-9a-f]{8}$/.exec(principal)?.[1];
@@ -26,6 +28,7 @@ export function principalOf({ name, user, deployedAccess }: Application, { users
     // With this kind, the name is the principal.
     credential: { kind: 'generated-password' },
     groups: [...new Set([...access.groups, name])],
-    configuredGroups: [markerGroupOf(name)],
+    // Both, because a running launcher goes on using its marker while `host` becomes `hosts`, or the reverse.
+    configuredGroups: [markerGroupOf(name), markerGroupOf(`${name}.${instanceIdOf(host)}`)],
   };
 }

@@ -3,19 +3,26 @@ import type { Remedy } from '../../../model/check.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import { formatList } from '../../../util/text.js';
 import { offsetsIn, type StoredQuery } from './queries.js';
+import { applicationComponentOf } from '../../../model/queries/applications.js';
+import type { Application } from './settings.js';
 import type { ApplicationState } from './state.js';
 
-export const resetCommandOf = (name: string): Remedy => destroys('fams-ops applications reset', name);
+export const resetCommandOf = (name: string, ...flags: readonly string[]): Remedy =>
+  destroys('fams-ops applications reset', name, ...flags);
 
 /** Accepts the checkpoint, and moves a position that Kafka has deleted to the start of the log. */
 const resumeCommandOf = (name: string): Remedy => conditional(changes('fams-ops groups reset', name, '--to', '+0'));
 const stopCommandOf = (name: string): Remedy => conditional(changes('fams-ops stop', name));
 
 /** The ways on for an application that is held. Only one that can have structured queries reports a `problem`. */
-export function checkpointRemedy(name: string, { problem, topic = 'TOPIC' }: Pick<ApplicationState, 'problem' | 'topic'>): Remedy {
+export function checkpointRemedy(
+  name: string,
+  { problem, topic = 'TOPIC' }: Pick<ApplicationState, 'problem' | 'topic'>,
+  flags: readonly string[] = [],
+): Remedy {
   const launch = conditional(ops.launch);
-  const restart = conditional(changes('fams-ops restart', name));
-  const startOver = remedy`To start over without the state, run ${resetCommandOf(name)}.`;
+  const restart = conditional(changes('fams-ops restart', name, ...flags));
+  const startOver = remedy`To start over without the state, run ${resetCommandOf(name, ...flags)}.`;
   const byHand = remedy`If you have the right checkpoint, replace that directory with it and run ${restart}.`;
   const restore = conditional(changes('fams-ops restore DIR --applications', name));
   const fromBackup = remedy`To get it from a backup, run ${restore}, then ${launch}.`;
@@ -67,7 +74,22 @@ export function failingBatchRemedy(name: string, queries: readonly StoredQuery[]
   return remedy`It repeats the batch with ${where}. To skip a bad record and keep the state, run ${stopCommandOf(name)}, ${reset} and ${conditional(ops.launch)}${isOneRecord ? '' : '; that skips all unread records before OFFSET'}.`;
 }
 
-export const REASSIGN_REMEDY = remedy`Run ${ops.launch}, which assigns each application to one host.`;
+const REASSIGN_REMEDY = remedy`Run ${ops.launch}, which assigns each application to its hosts.`;
+
+/** For an instance that is held on this host. */
+export function holdRemedy({ name, hosts }: Pick<Application, 'name' | 'hosts'>, host: string, state: ApplicationState): Remedy {
+  const logs = ops.logs(applicationComponentOf(name));
+  switch (state.cause) {
+    case 'checkpoint':
+      return checkpointRemedy(name, state, hosts === undefined ? [] : ['--limit', host]);
+    case 'unassigned':
+      return REASSIGN_REMEDY;
+    case 'disk':
+      return remedy`Delete or move what it has written on ${host}, or enlarge the disk. It then starts by itself.`;
+    default:
+      return remedy`Check ${logs}.`;
+  }
+}
 
 /** Spark fails a query on every start once records that it has not read are gone. */
 export const deletedRecordsRemedy = (name: string, failure: string): Remedy | null =>

@@ -56,6 +56,13 @@ export interface Application {
   readonly deployedAccess?: KafkaUser;
   /** As declared. With shared storage, the application runs elsewhere while this host is lost; the hosts' roles say where. */
   readonly host: HostName;
+  /** Set if it has several instances. `host` is then the first. */
+  readonly hosts?: readonly HostName[];
+  readonly ready?: { readonly port: number; readonly path?: string | undefined };
+  /** The command that runs once for each new version. */
+  readonly before?: readonly string[];
+  /** Limits all processes of a program that has no heap. In JVM notation. */
+  readonly memoryLimit?: string;
   readonly cores: number;
   /** The heap of the driver, or of the plain JVM. */
   readonly memory: string;
@@ -87,6 +94,10 @@ export const applicationsOf = ({ applications = [] }: Pick<Cluster, 'application
 
 export const findApplication = (cluster: Pick<Cluster, 'applications'>, component: string): Application | undefined =>
   applicationsOf(cluster).find(({ name }) => name === applicationNameOf(component));
+
+export const hostsOf = ({ host, hosts }: Pick<Application, 'host' | 'hosts'>): readonly HostName[] => hosts ?? [host];
+
+export const hasInstances = ({ hosts }: Pick<Application, 'hosts'>): boolean => hosts !== undefined;
 
 export const usesSpark = ({ program }: Pick<Application, 'program'>): boolean => program.kind === 'pyspark' || program.kind === 'spark-jar';
 

@@ -36,6 +36,15 @@ const scheduleSchema = z.object({
   failure: z.string().exactOptional(),
 });
 
+const resourcesSchema = z.object({
+  /** In cores. */
+  cpu: z.number(),
+  memoryBytes: z.number(),
+  /** What it has written, without its log. */
+  diskBytes: z.number().nullable().default(null),
+  memoryLimitBytes: z.number().nullable().default(null),
+});
+
 const stateSchema = z.object({
   /** `held`: the application must not work, for `cause`. `waiting`: for its next run. */
   state: z.enum(['starting', 'running', 'stopping', 'held', 'waiting']),
@@ -43,11 +52,14 @@ const stateSchema = z.object({
   at: z.string(),
   /** The hash of the secrets file on the host when the process started. */
   secretsSha256: z.string().exactOptional(),
-  cause: z.enum(['unavailable', 'unassigned', 'checkpoint']).exactOptional(),
+  cause: z.enum(['unavailable', 'unassigned', 'checkpoint', 'disk']).exactOptional(),
   /** What is wrong with the checkpoint; see Hold.java. */
   problem: z.string().exactOptional(),
   topic: z.string().exactOptional(),
   reason: z.string().exactOptional(),
+  /** For how long the probe of `ready` has been failing, for `reason`. */
+  unreadyMs: z.number().exactOptional(),
+  resources: resourcesSchema.exactOptional(),
   webUrl: z.string().exactOptional(),
   /** A directory with the state of an earlier query, which no query of this process has. */
   unusedCheckpoint: z.string().exactOptional(),
@@ -62,10 +74,13 @@ const stateSchema = z.object({
 });
 
 export type ScheduleState = Readonly<z.infer<typeof scheduleSchema>>;
+export type Resources = Readonly<z.infer<typeof resourcesSchema>>;
 export type QueryState = Readonly<z.infer<typeof querySchema>>;
 export type ApplicationState = Readonly<z.infer<typeof stateSchema>>;
 
 export const parseApplicationState = (text: string): ApplicationState | null => stateSchema.safeParse(tryParseJson(text)).data ?? null;
+
+export const isReady = (state: ApplicationState | null): boolean => state?.state === 'running' && state.unreadyMs === undefined;
 
 /** The written files without a query's checkpoint in the working directory, which a backup has and a move guards. */
 export function writtenBesidesCheckpoints(state: ApplicationState | null, workDir: string): ApplicationState['written'] {
@@ -94,3 +109,7 @@ export function parseFailure(text: string): Failure {
 
 /** The first line of the file names the version. */
 export const parseRejection = (text: string): Failure => parseFailure(text.slice(text.indexOf('\n') + 1));
+
+/** The failure for which an update was reverted; null without the file `pinned`, and while the update is under way. */
+export const parseRevertedUpdate = (pinned: string | null): Failure | null =>
+  pinned?.trimEnd().includes('\n') === true ? parseRejection(pinned) : null;

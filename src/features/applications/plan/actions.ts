@@ -15,6 +15,22 @@ interface ApplicationActionFields {
     /** Whether a copy may still be running on a host that cannot be reached. */
     readonly awaitsLostCopy: boolean;
   };
+  /** Changes the hosts of an application with several instances. On Kafka 4, the ACLs of a new instance are granted instead. */
+  readonly 'application-instances': {
+    /** An address. */
+    readonly added: string | null;
+    /** Principals on Kafka 4, and addresses on Kafka 0.8. */
+    readonly removed: readonly string[];
+  };
+  /** Has every start run the current version. `isResumed`: the version to go back to stays that of an unfinished update. */
+  readonly 'application-pin': { readonly isResumed: boolean };
+  readonly 'application-unpin': unknown;
+  /** Runs `before` for the version with this digest. */
+  readonly 'application-before': { readonly digest: string };
+  /** Pins the version from before the update. Its result is `changed` if another one is running. */
+  readonly 'application-revert': unknown;
+  /** Ends an update that all instances have passed. */
+  readonly 'application-commit': unknown;
   /** Removes the files of a stopped application from the host, except for its checkpoint and its logs. */
   readonly 'application-uninstall': { readonly keepsStamp: boolean };
   /** Lets the next start try the installed version again, after the host has fallen back to an earlier one. */
@@ -46,6 +62,12 @@ export const APPLICATION_CHANGES: { readonly [K in ApplicationActionKind]: (acti
   'application-secrets': changeOf('secrets written'),
   'application-assign': (action) => (action.address === null ? [] : changeOf('assigned')(action)),
   'application-uninstall': changeOf('uninstalled'),
+  'application-instances': () => [],
+  'application-pin': () => [],
+  'application-unpin': () => [],
+  'application-before': changeOf('"before" run'),
+  'application-revert': () => [],
+  'application-commit': () => [],
   'application-retry': () => [],
   'application-confirm': () => [],
   'application-requests': () => [],
@@ -57,6 +79,12 @@ export const APPLICATION_EFFECTS: Pick<EffectsByKind, ApplicationActionKind> = {
   'application-secrets': HARMLESS,
   'application-assign': HARMLESS,
   'application-uninstall': HARMLESS,
+  'application-instances': HARMLESS,
+  'application-pin': HARMLESS,
+  'application-unpin': HARMLESS,
+  'application-before': HARMLESS,
+  'application-revert': HARMLESS,
+  'application-commit': HARMLESS,
   'application-retry': HARMLESS,
   'application-confirm': HARMLESS,
   'application-requests': HARMLESS,

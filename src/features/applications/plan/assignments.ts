@@ -13,7 +13,7 @@ import { SUBJECT_PREFIX } from '../../../model/queries/users.js';
 
 export type Assignments =
   | { readonly kind: 'acls'; readonly security: CredentialsAndAcls }
-  /** By application. The address is empty during a move. */
+  /** By application. The addresses are separated by commas, and there is none during a move. */
   | { readonly kind: 'znodes'; readonly addresses: ReadonlyMap<string, string> };
 
 export interface AssignmentPlan {
@@ -21,21 +21,19 @@ export interface AssignmentPlan {
   readonly grants: readonly Action[];
 }
 
-/** An application whose host cannot be reached, and which cannot move, keeps its assignment. */
+/** @param single the applications with one instance, whose host can be reached. One that cannot move keeps its assignment */
 export function planAssignments(
   resolved: ResolvedCluster,
   facts: FactsByHost,
   current: Assignments,
+  single: readonly DeployedApplication[],
   only?: readonly string[],
 ): AssignmentPlan {
   const deployed = deployedApplicationsOf(resolved, facts);
   const [anyHost = ''] = facts.keys();
   const assigned = assignedNamesOf(current).filter((name) => only?.includes(applicationComponentOf(name)) !== false);
   const removed = [...new Set(assigned)].filter((name) => !deployed.some(({ application }) => application.name === name));
-  const plans = [
-    ...deployed.flatMap((one) => (one.host === undefined ? [] : [assign(one, resolved, facts, current)])),
-    ...removed.map((name) => unassign(name, anyHost, current)),
-  ];
+  const plans = [...single.map((one) => assign(one, resolved, facts, current)), ...removed.map((name) => unassign(name, anyHost, current))];
   return { fences: plans.flatMap(({ fences }) => fences), grants: plans.flatMap(({ grants }) => grants) };
 }
 
@@ -47,10 +45,15 @@ export const assignedNamesOf = (current: Assignments): readonly string[] =>
     ? current.security.managedUsers.flatMap((one) => applicationOfPrincipal(one) ?? [])
     : [...current.addresses.keys()];
 
+/** Principals, or addresses. */
+export const assignedIdsOf = (name: string, current: Assignments): readonly string[] =>
+  current.kind === 'acls' ? principalsOf(name, current) : (current.addresses.get(name)?.split(',') ?? []);
+
+export const assignmentIdOf = (name: string, host: Host, { kind }: Assignments): string =>
+  kind === 'acls' ? `${SUBJECT_PREFIX}${certificateNameOf(name, host)}` : host.address;
+
 export const isAssignedTo = (host: Host, name: string, current: Assignments): boolean =>
-  current.kind === 'acls'
-    ? current.security.managedUsers.includes(`${SUBJECT_PREFIX}${certificateNameOf(name, host)}`)
-    : current.addresses.get(name) === host.address;
+  assignedIdsOf(name, current).includes(assignmentIdOf(name, host, current));
 
 export interface AssignedHosts {
   readonly reachable: readonly HostName[];
@@ -59,9 +62,8 @@ export interface AssignedHosts {
 }
 
 export function assignedHostsOf(application: Application, cluster: Cluster, facts: FactsByHost, current: Assignments): AssignedHosts {
-  const address = current.kind === 'znodes' ? current.addresses.get(application.name) : undefined;
-  const assigned = address === undefined ? principalsOf(application.name, current) : [address];
-  const idOf = (host: Host): string => (current.kind === 'acls' ? principalOf(application, cluster, host).name : host.address);
+  const assigned = assignedIdsOf(application.name, current);
+  const idOf = (host: Host): string => assignmentIdOf(application.name, host, current);
   const reachable = cluster.hosts.filter((host) => facts.has(host.name) && assigned.includes(idOf(host)));
   return { reachable: reachable.map(({ name }) => name), includesLostHost: assigned.some((id) => !reachable.map(idOf).includes(id)) };
 }

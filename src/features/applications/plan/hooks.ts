@@ -18,9 +18,19 @@ export const removedApplicationPathsOf = (component: string, cluster: Cluster, h
 
 function statePathsOf(name: string, cluster: Cluster, host: Host, hasLayout: boolean): readonly string[] {
   const paths = applicationPathsOf(name, cluster, host);
-  const { stamp, resetRequest, changes, queries, failovers, rejected, lastRunVersion, state, version, conf } = paths;
-  const ofLayout = hasLayout ? [] : [state, version, `${conf}.properties`, `${conf}.version.sh`];
-  return [stamp, resetRequest, changes, queries, failovers, lastRunVersion, rejected, ...ofLayout];
+  const { pinned, previous, beforeDone, stamp, resetRequest, changes, queries, failovers, rejected, lastRunVersion, state, version, conf } =
+    paths;
+  const ofLayout = hasLayout ? [] : [state, version, paths.placement, `${conf}.properties`, `${conf}.version.sh`];
+  return [
+    stamp,
+    resetRequest,
+    changes,
+    queries,
+    failovers,
+    lastRunVersion,
+    rejected,
+    ...(hasLayout ? [pinned, previous, beforeDone] : ofLayout),
+  ];
 }
 
 export const applicationSecretPathsOf = (cluster: Cluster, host: Host): readonly string[] =>

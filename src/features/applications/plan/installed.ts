@@ -8,7 +8,15 @@ import { readProperties } from '../../../service-files/formats/properties-parser
 import { CHECKPOINTS_DIR } from '../../../service-files/paths.js';
 import { applicationPathsOf } from '../model/paths.js';
 import { withApplicationRoles } from '../model/placement.js';
-import { applicationsOf, findApplication, usesSpark, type Application, type Program, type SparkStorage } from '../model/settings.js';
+import {
+  applicationsOf,
+  findApplication,
+  hostsOf,
+  usesSpark,
+  type Application,
+  type Program,
+  type SparkStorage,
+} from '../model/settings.js';
 import { textOnHost } from '../model/state.js';
 import { STORED_KINDS } from './launcher-files.js';
 
@@ -37,12 +45,21 @@ const UNKNOWN_SETTINGS = { args: [], user: null, cores: 1, executorMemory: '512m
 
 const isStopped = (service: ServiceFacts | undefined): boolean => service?.stoppedOnPurpose === true && service.isFinished !== true;
 
-export function installedApplicationsOf(cluster: Cluster, facts: FactsByHost): readonly InstalledApplication[] {
+export function installedApplicationsOf(cluster: Cluster, facts: FactsByHost, record: DeploymentRecord): readonly InstalledApplication[] {
   return [...new Set([...facts.values()].flatMap(({ applications = [] }) => applications))].flatMap((component) => {
     const serviceOn = ({ name }: Host): ServiceFacts | undefined => facts.get(name)?.services[component];
     const hosts = cluster.hosts.filter(({ name }) => facts.get(name)?.applications?.includes(component) === true);
     const host = hosts.find((one) => isServiceActive(serviceOn(one))) ?? hosts.find((one) => !isStopped(serviceOn(one))) ?? hosts[0];
-    return host === undefined ? [] : [readInstalled(applicationNameOf(component), host, cluster, facts)];
+    if (host === undefined) return [];
+    const installed = readInstalled(applicationNameOf(component), host, cluster, facts);
+    const { name } = installed.application;
+    if (!readProperties(textOnHost(facts.get(host.name), applicationPathsOf(name, cluster, host).placement) ?? '').has('instance'))
+      return installed;
+    const launched = cluster.hosts.filter((one) => hosts.includes(one) || isDeployed(record, component, one.name)).map((one) => one.name);
+    // The declared order stays, because a backup names the instances by it.
+    const declared = findApplication(cluster, component);
+    const all = [...new Set([...(declared ? hostsOf(declared) : []).filter((one) => launched.includes(one)), ...launched])];
+    return { ...installed, application: { ...installed.application, host: all[0] ?? host.name, hosts: all } };
   });
 }
 
@@ -53,9 +70,14 @@ function readInstalled(name: string, host: Host, cluster: Cluster, facts: FactsB
   const settings = readProperties(`${textOf(`${conf}.properties`)}\n${textOf(version)}`);
   const declared = findApplication(cluster, component);
   const kind = KINDS.find((one) => STORED_KINDS[one] === settings.get('kind'));
+  const { hosts: _hosts, ...known } = declared ?? {
+    ...UNKNOWN_SETTINGS,
+    hosts: [],
+    deployedAccess: { name, read: [], write: [], groups: [], transactions: [] },
+  };
   return {
     application: {
-      ...(declared ?? { ...UNKNOWN_SETTINGS, deployedAccess: { name, read: [], write: [], groups: [], transactions: [] } }),
+      ...known,
       name,
       host: host.name,
       program: { ...(declared?.program ?? UNKNOWN_PROGRAM), kind: kind ?? declared?.program.kind ?? 'command' },
@@ -80,7 +102,7 @@ function storageIn(settings: ReadonlyMap<string, string>): SparkStorage | undefi
 export const withApplications = (cluster: Cluster, applications: readonly Application[]): Cluster => ({
   ...cluster,
   applications,
-  hosts: withApplicationRoles(cluster.hosts, applications, ({ host }) => host),
+  hosts: withApplicationRoles(cluster.hosts, applications),
 });
 
 /** The cluster with only this application, as it is installed. */
@@ -92,12 +114,12 @@ export function clusterOfInstalled({ application, storage }: InstalledApplicatio
 
 /** Replaces the declared applications with the installed ones. One that was launched, and that no host shows, stays as declared. */
 export function withInstalledApplications(cluster: Cluster, facts: FactsByHost, record: DeploymentRecord): Cluster {
-  const installed = installedApplicationsOf(cluster, facts).map(({ application }) => application);
+  const installed = installedApplicationsOf(cluster, facts, record).map(({ application }) => application);
   const unread = applicationsOf(cluster).filter(
-    ({ name, host }) =>
-      isDeployed(record, applicationComponentOf(name), host) &&
-      cluster.hosts.some((one) => one.name === host) &&
-      !installed.some((one) => one.name === name),
+    (application) =>
+      cluster.hosts.some(
+        ({ name }) => hostsOf(application).includes(name) && isDeployed(record, applicationComponentOf(application.name), name),
+      ) && !installed.some((one) => one.name === application.name),
   );
   return withApplications(cluster, [...installed, ...unread]);
 }

@@ -1,29 +1,33 @@
 // Plans what `launch` does with the applications, once their files are on the hosts and Spark is running.
-// Invariant: an application starts on a host only after its copies on all other hosts have been stopped or have lost their assignment.
+// Invariant: an application with one instance starts on a host only after its copies on all other hosts have been stopped or have lost their assignment.
 import type { AppError } from '../../../errors/app-error.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import { actionHead, type Action, type Stage } from '../../../model/plan/action.js';
 import { applicationNameOf, isApplication } from '../../../model/queries/applications.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { orphanedServices, stopOrphanAction } from '../../../plan/orphans.js';
-import { requiredStep } from '../../../plan/plan.js';
-import { isServiceActive, startAction } from '../../../service-files/actions.js';
-import { changedStartupFiles, restartAction } from '../../../service-files/restart.js';
-import { applicationsOf, findApplication, mayFinish } from '../model/settings.js';
-import { parseApplicationState, textOnHost } from '../model/state.js';
+import { restartAction } from '../../../service-files/restart.js';
+import { applicationsOf, findApplication } from '../model/settings.js';
+import { isReady, parseApplicationState, textOnHost } from '../model/state.js';
 import { assignedHostsOf, planAssignments, type Assignments } from './assignments.js';
 import { isInstalled } from '../../../plan/prepare.js';
 import { deployedApplicationsOf, type DeployedApplication } from './deployed.js';
-import { fallbackKindsOf, versionDigestIn } from './launcher-files.js';
+import { fallbackKindsOf } from './launcher-files.js';
 import { localCheckpointWarnings, planCheckpointMove, renameWarnings, unfencedCopyNotes, writtenFileWarnings } from './moves.js';
-import { planSecrets, type Environment, type SecretsPlan } from './secrets.js';
+import { planSecrets, type Environment } from './secrets.js';
+import { isOfSeveralHosts, planInstanceAssignment, planRemovedInstances } from './instances.js';
+import { planRollout } from './rollout.js';
+import { lastInstanceRisk } from '../model/risks.js';
+import { groupBy } from '../../../util/collections.js';
 import { planFailoverCount, planRequests } from './requests.js';
 import { sparkReleaseWarnings } from './spark-release.js';
 import { firstLaunchNotes } from './upgrade-notes.js';
 import { filterComponents } from '../../../plan/component-filter.js';
 
 export interface ApplicationsPlan {
-  /** They belong to the stage that prepares the hosts. */
+  /** They belong to the stage that prepares the hosts, before its first upload. */
+  readonly pins: readonly Action[];
+  /** They belong to the same stage. */
   readonly secrets: readonly Action[];
   readonly stages: readonly Stage[];
   readonly notes: readonly string[];
@@ -34,85 +38,112 @@ export interface ApplicationsPlan {
 
 const stageOf = (id: string, title: string, actions: readonly Action[]): Stage => ({ id, title, actions, width: 'all', after: [] });
 
-/** @param only the components that `launch NAME...` names */
+/** @param only the components that `launch NAME...` names @param limit the hosts of --limit */
 export function planApplications(
   whole: ResolvedCluster,
   facts: FactsByHost,
   assignments: Assignments,
   env: Environment,
   only?: readonly string[],
+  limit: readonly string[] = [],
 ): ApplicationsPlan {
   const isNamed = (component: string): boolean => only?.includes(component) !== false;
   const resolved = filterComponents(whole, isNamed);
   const { cluster } = resolved;
   const all = deployedApplicationsOf(resolved, facts);
-  const plans = all
-    .filter(({ host }) => host !== undefined)
-    .map((deployed) => planApplication(deployed, resolved, facts, assignments, env));
-  const starting = plans.flatMap(({ deployed, start }) => (start === null ? [] : [deployed]));
-  const orphans = orphanedServices(resolved, facts).filter(({ component }) => isApplication(component));
-  const { fences, grants } = planAssignments(resolved, facts, assignments, only);
-  const stages = [
+  const reachable = all.filter(({ host }) => host !== undefined).map((one) => ({ deployed: one, secrets: planSecrets(one, cluster, env) }));
+  const isSingle = ({ application }: DeployedApplication): boolean => !isOfSeveralHosts(application, assignments);
+  const instances = reachable.map(({ deployed }) => deployed);
+  const [single, several] = [instances.filter(isSingle), instances.filter((one) => !isSingle(one))];
+  const plans = single.map((deployed) => planSingleInstance(deployed, resolved, facts, assignments));
+  const removals = [...groupBy(several, ({ application }) => application).values()].map(([first]) =>
+    planRemovedInstances(first, cluster, facts, assignments),
+  );
+  const isInLimit = (host: string): boolean => limit.length === 0 || limit.includes(host);
+  const limitsRetries = only === undefined && applicationsOf(cluster).length > 1;
+  const rollouts = [...groupBy(reachable, ({ deployed }) => deployed.application).values()].map((own) =>
+    planRollout(own, { facts, isInLimit, limitsRetries }),
+  );
+  const isOfInstances = ({ component }: Action): boolean =>
+    all.some((one) => one.placed.instance.component === component && !isSingle(one));
+  const stops = orphanedServices(resolved, facts)
+    .filter(({ component }) => isApplication(component))
+    .map((orphan) => stopOrphanAction(orphan, cluster, true));
+  const uninstalls = planUninstalls(resolved, facts).filter(({ component }) => isNamed(component));
+  const { fences, grants } = planAssignments(resolved, facts, assignments, single, only);
+  const stages: readonly Stage[] = [
     stageOf(
       'retire:applications',
       'Stop the applications that were moved or removed',
-      orphans.map((orphan) => stopOrphanAction(orphan, cluster, true)),
+      stops.filter((one) => !isOfInstances(one)),
     ),
     // A stamp precedes the new assignment, because the old assignment may be the only record that a checkpoint has existed.
     stageOf('prepare-applications', 'Prepare the applications', [
-      ...plans.flatMap(({ deployed }) => planFailoverCount(deployed, cluster, facts)),
+      ...instances.flatMap((deployed) => planFailoverCount(deployed, cluster, facts)),
       ...plans.flatMap(({ move, requests }) => [...requests.actions, ...move.actions]),
-      ...starting.flatMap(planRetry),
+      ...rollouts.flatMap(({ retries }) => retries),
     ]),
     stageOf('assign-applications', 'Assign the applications to their hosts', fences),
-    stageOf('application-users', 'Apply the ACLs of the applications', grants),
+    stageOf('application-users', assignments.kind === 'acls' ? 'Apply the ACLs of the applications' : 'Assign the new instances', [
+      ...grants,
+      ...several.flatMap((one) => planInstanceAssignment(one, cluster, assignments)),
+    ]),
     stageOf('uninstall-applications', 'Uninstall the applications that were moved or removed', [
       ...plans.flatMap(({ requests }) => requests.discards),
-      ...planUninstalls(resolved, facts).filter(({ component }) => isNamed(component)),
+      ...uninstalls.filter((one) => !isOfInstances(one)),
     ]),
-    startStageOf(plans, facts, only === undefined && all.length > 1),
+    {
+      ...stageOf(
+        'start-applications',
+        'Start the applications',
+        rollouts.flatMap(({ actions }) => actions),
+      ),
+      isIndependent: true,
+      after: rollouts.flatMap(({ gates }) => gates),
+      reverts: rollouts.flatMap(({ reverts }) => reverts),
+    },
+    stageOf('retire-instances', 'Remove the instances that the inventory no longer has', [
+      ...stops.filter(isOfInstances).map((stop) => withLastInstanceRisk(stop, several, isInLimit)),
+      // The assignment goes last, because it is what tells a removed instance from a move.
+      ...uninstalls.filter(isOfInstances),
+      ...removals.flatMap((one) => one.fences),
+    ]),
   ];
   return {
-    secrets: plans.flatMap(({ secrets }) => secrets.actions),
+    pins: rollouts.flatMap(({ pins }) => pins),
+    secrets: reachable.flatMap(({ secrets }) => secrets.actions),
     stages: stages.filter(({ actions }) => actions.length > 0),
     notes:
-      deployedApplicationsOf(whole, facts).length < applicationsOf(cluster).length
+      applicationsOf(cluster).length > 0 && deployedApplicationsOf(whole, facts).length === 0
         ? [STANDBY_NOTE]
-        : [...all.filter(({ host }) => host === undefined).map(unreachableNote), ...plans.flatMap(({ notes }) => notes)],
+        : [
+            ...all.filter(({ host }) => host === undefined).map(unreachableNote),
+            ...plans.flatMap(({ notes }) => notes),
+            ...new Set(instances.flatMap((one) => [...changedKindNotes(one), ...firstLaunchNotes(one)])),
+          ],
     warnings: [
-      ...renameWarnings(all, cluster, facts),
-      ...writtenFileWarnings(all, cluster, facts),
+      ...new Set(renameWarnings(all, cluster, facts)),
+      ...writtenFileWarnings(all.filter(isSingle), cluster, facts),
       ...all.flatMap(changedFileWarnings),
-      ...plans.flatMap(({ warnings }) => warnings),
+      ...[...plans, ...removals].flatMap(({ warnings }) => warnings),
     ],
-    refusals: plans.flatMap(({ secrets, move }) => [...move.refusals, ...secrets.refusals]),
+    refusals: [
+      ...plans.flatMap(({ move }) => move.refusals),
+      ...[
+        ...groupBy(
+          reachable.flatMap(({ secrets }) => secrets.refusals),
+          ({ message }) => message,
+        ).values(),
+      ].map(([first]) => first),
+    ],
   };
 }
 
-/** Enough for most applications to start if the cause of their crashes is gone. */
-const RETRY_MS = 45_000;
-
-interface PlannedStart {
-  readonly deployed: DeployedApplication;
-  readonly secrets: SecretsPlan;
-  readonly start: Action | null;
-}
-
-/** @param limitsRetries whether to wait only briefly for an application that has failed before, and is unchanged */
-function startStageOf(plans: readonly PlannedStart[], facts: FactsByHost, limitsRetries: boolean): Stage {
-  const after = plans.flatMap(({ deployed: { application, placed, service, state, rejection }, secrets, start }): Stage['after'] => {
-    if (start === null) return [];
-    const hasCrashed = service?.isRetrying === true || (isServiceActive(service) && service?.restarts !== 0);
-    const hasFailed = hasCrashed || rejection !== null || state?.schedule?.failure !== undefined;
-    const isRetry = hasFailed && secrets.actions.length === 0 && changedStartupFiles(placed, facts).length === 0;
-    const { name } = application;
-    const todo = [`This version has failed before: check "fams-ops logs ${name}". To wait longer for it, run "fams-ops launch ${name}".`];
-    return [
-      { component: start.component, hosts: [start.host], ...(limitsRetries && isRetry && { timeout: { deadlineMs: RETRY_MS, todo } }) },
-    ];
-  });
-  const actions = plans.flatMap(({ deployed, start }) => (start === null ? [] : [start, ...planConfirmation(deployed)]));
-  return { ...stageOf('start-applications', 'Start the applications', actions), isIndependent: true, after };
+/** The stop follows the start of the remaining instances, so only --limit or an unreachable host can leave none of them ready. */
+function withLastInstanceRisk(stop: Action, several: readonly DeployedApplication[], isInLimit: (host: string) => boolean): Action {
+  const remaining = several.filter(({ placed }) => placed.instance.component === stop.component);
+  if (remaining.some(({ placed, state }) => isReady(state) || isInLimit(placed.instance.host.name))) return stop;
+  return { ...stop, risks: [lastInstanceRisk(applicationNameOf(stop.component), 'this run starts none of the others', true)] };
 }
 
 /** The process of a held application is running, so `start NAME` would otherwise find nothing to do. The gate reports a lasting hold. */
@@ -126,35 +157,25 @@ export function planHeldStarts(resolved: ResolvedCluster, facts: FactsByHost, na
   return actions.length === 0 ? [] : [{ ...stageOf('start-held-applications', 'Start the held applications', actions), after }];
 }
 
-function planApplication(
-  deployed: DeployedApplication,
-  resolved: ResolvedCluster,
-  facts: FactsByHost,
-  assignments: Assignments,
-  env: Environment,
-) {
+function planSingleInstance(deployed: DeployedApplication, resolved: ResolvedCluster, facts: FactsByHost, assignments: Assignments) {
   const { cluster } = resolved;
-  const secrets = planSecrets(deployed, cluster, env);
   const assigned = assignedHostsOf(deployed.application, cluster, facts, assignments);
   const move = planCheckpointMove(deployed, resolved, facts, assigned);
   const requests = planRequests(deployed, cluster, facts, assigned);
-  const notes = [
-    ...requests.notes,
-    ...unfencedCopyNotes(deployed, cluster, assigned),
-    ...changedKindNotes(deployed),
-    ...firstLaunchNotes(deployed),
-  ];
+  const notes = [...requests.notes, ...unfencedCopyNotes(deployed, cluster, assigned)];
   const warnings = [
     ...localCheckpointWarnings(deployed, cluster),
     ...sparkReleaseWarnings(deployed, cluster, facts, assigned.includesLostHost),
   ];
-  return { deployed, secrets, move, requests, notes, warnings, start: planStart(deployed, facts, secrets.sha256) };
+  return { move, requests, notes, warnings };
 }
 
 const STANDBY_NOTE = 'A standby runs no applications. Run "fams-ops launch" here after a failover';
 
-const unreachableNote = ({ application: { name, host } }: DeployedApplication): string =>
-  `application ${name} stays on ${host}, which has its checkpoint. If that host is lost, give the application another one in the inventory, and run "fams-ops restore DIR --applications ${name}"`;
+const unreachableNote = ({ application: { name, host, hosts }, placed }: DeployedApplication): string =>
+  hosts !== undefined
+    ? `the instance of ${name} on ${placed.instance.host.name} stays as it is. Run "fams-ops launch" again once that host is back`
+    : `application ${name} stays on ${host}, which has its checkpoint. If that host is lost, give the application another one in the inventory, and run "fams-ops restore DIR --applications ${name}"`;
 
 function changedFileWarnings({ application: { name }, placed, host, paths }: DeployedApplication): readonly string[] {
   const file = parseApplicationState(textOnHost(host, paths.state) ?? '')?.changedFile;
@@ -170,46 +191,6 @@ function changedKindNotes({ application, host, paths }: DeployedApplication): re
   const kind = /^kind=(.*)$/m.exec(textOnHost(host, paths.lastRunVersion) ?? '')?.[1];
   if (kind === undefined || fallbackKindsOf(application).includes(kind)) return [];
   return [`application ${application.name} becomes another kind of program, so its previous version does not run again if this one fails`];
-}
-
-/** Null if the application runs as declared, or has finished with this version. */
-function planStart(
-  { application, placed, paths, host, service, state, schedule, rejection }: DeployedApplication,
-  facts: FactsByHost,
-  secretsSha256?: string,
-): Action | null {
-  if (service?.isFinished === true && mayFinish(application)) {
-    const planned = placed.layout.files.find(({ path }) => path === paths.version)?.text ?? null;
-    if (versionDigestIn(textOnHost(host, paths.lastRunVersion)) === versionDigestIn(planned)) return null;
-  }
-  const step = requiredStep(placed, facts);
-  const restart = (reason: string): Action => ({
-    ...restartAction(placed, facts),
-    summary: `restart ${placed.instance.component}: ${reason}`,
-  });
-  if (step === 'start' && service?.state !== 'starting') return startAction(placed);
-  if (step === 'restart') return restartAction(placed, facts, changedStartupFiles(placed, facts));
-  if (rejection !== null) return restart('to try its new version again');
-  // A restart also resets the count of its crashes, and ends the backoff.
-  if (step === 'start') return restart('it keeps exiting');
-  const loadedSecrets = state === null ? host?.secrets[paths.secrets] : { kind: 'there', sha256: state.secretsSha256 };
-  if ((loadedSecrets?.kind === 'there' ? loadedSecrets.sha256 : undefined) !== secretsSha256) return restart('to load its new secrets');
-  if (state?.cause === 'checkpoint') return restart('to check its checkpoint again');
-  if (state?.state === 'waiting') return state.schedule?.failure === undefined ? null : restart('its last run has failed');
-  if (schedule?.succeededAt !== undefined && schedule.failure === undefined && state?.state !== 'held') return null;
-  // This changes nothing, but the launch then waits for the application.
-  return state?.state === 'running' ? null : startAction(placed);
-}
-
-function planRetry({ application, placed: { instance }, rejection }: DeployedApplication): readonly Action[] {
-  const summary = `forget that the last update of ${application.name} has failed`;
-  return rejection === null ? [] : [{ ...actionHead(instance.host.name, instance.component, 'application-retry'), summary }];
-}
-
-/** A new application has no earlier version to fall back to. */
-function planConfirmation({ application, placed: { instance }, service }: DeployedApplication): readonly Action[] {
-  const summary = `confirm that ${application.name} runs the version in the inventory`;
-  return service?.state === 'absent' ? [] : [{ ...actionHead(instance.host.name, instance.component, 'application-confirm'), summary }];
 }
 
 function planUninstalls({ cluster, placed }: ResolvedCluster, facts: FactsByHost): readonly Action[] {

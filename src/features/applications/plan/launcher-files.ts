@@ -1,16 +1,18 @@
 // The settings that the launcher reads; see jobs/common/src/main/java/fams/application/LaunchSettings.java. Those of the cluster always
 // apply. Those of a version are kept with its code, so that the start script can fall back to both.
 import { quoteShellArg } from '../../../errors/shell-quote.js';
-import type { Cluster } from '../../../model/cluster.js';
+import type { Cluster, Host } from '../../../model/cluster.js';
 import type { Instance, PlannedFile, ResolvedInstances } from '../../../model/component.js';
 import { formatPropertyLines } from '../../../service-files/formats/properties.js';
-import { sparkDriverJvmFlags } from '../../../service-files/jvm.js';
+import { heapSizeToKb, sparkDriverJvmFlags } from '../../../service-files/jvm.js';
 import { hostDirsOf } from '../../../service-files/paths.js';
 import { masterUrl, namedSparkReleaseOf, sparkAppPortProperties, sparkDriverUiPort, sparkGenerationOf } from '../../streaming/index.js';
 import { sha256 } from '../../../util/sha256.js';
 import { mainFileNameOf } from '../model/bundles.js';
 import { applicationPathsOf, assignmentsZnodeOf, checkpointOf, placeRootsOf } from '../model/paths.js';
+import { instanceIdOf } from '../model/principals.js';
 import {
+  hasInstances,
   isPython,
   PROGRAM_PATH,
   secretVariablesOf,
@@ -69,6 +71,17 @@ export const pythonDriverPathOf = ({ resolved, instance }: Pick<ApplicationOnHos
 
 export const programScriptPathOf = ({ resolved, instance }: ApplicationOnHost): string =>
   `${hostDirsOf(resolved.cluster, instance.host).bin}/program.sh`;
+
+/** Those of the broker and of the controller or ZooKeeper. */
+const dataDirsOn = ({ roles, settings }: Host): readonly string[] =>
+  roles.flatMap((role) => Object.values(settings[role]?.dirs ?? {}).flat());
+
+/** No service watches it, so that another instance or data directory restarts nothing. The launcher reads it while it runs. */
+export const placementFile = ({ application, instance: { host }, resolved }: ApplicationOnHost): PlannedFile =>
+  propertiesFile(applicationPathsOf(application.name, resolved.cluster, host).placement, {
+    ...(hasInstances(application) && { instance: instanceIdOf(host) }),
+    ...prefixed('kafkaDirectory', dataDirsOn(host)),
+  });
 
 export function clusterSettingsFile(subject: ApplicationOnHost): PlannedFile {
   const { application, instance, resolved, program, access } = subject;
@@ -139,6 +152,7 @@ export function versionFilesOf(subject: ApplicationOnHost): readonly PlannedFile
   const { application, instance, resolved, program } = subject;
   const { cluster } = resolved;
   const { kind, mainClass, module, command, python } = application.program;
+  const { ready, memoryLimit } = application;
   const { conf, version } = applicationPathsOf(application.name, cluster, instance.host);
   const secrets = Object.keys(secretVariablesOf(application, cluster)).toSorted();
   const settings = {
@@ -150,6 +164,8 @@ export function versionFilesOf(subject: ApplicationOnHost): readonly PlannedFile
     ...prefixed('command', command),
     ...(application.restart === 'always' && { restart: application.restart }),
     ...(application.everyMs !== null && { everyMs: String(application.everyMs) }),
+    ...(ready && { 'ready.port': String(ready.port), ...(ready.path !== undefined && { 'ready.path': ready.path }) }),
+    ...(memoryLimit !== undefined && { memoryBytes: String(heapSizeToKb(memoryLimit) * 1024) }),
     cores: String(application.cores),
     ...prefixed('arg', application.args),
     ...prefixed('secret', secrets),

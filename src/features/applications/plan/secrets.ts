@@ -27,6 +27,12 @@ export interface SecretsPlan {
   readonly sha256: string | undefined;
 }
 
+/** CI gives a secret that it lacks an empty value, and a file of SOPS that was loaded as it is has the ciphertext. */
+function faultOf(value: string | undefined): readonly { readonly problem: string; readonly todo: string }[] {
+  if (value?.trim() === '') return [{ problem: 'is empty', todo: 'Set it to the secret, then run the same command again.' }];
+  return value?.startsWith('ENC[') === true ? [{ problem: 'is still encrypted', todo: 'Decrypt it first, as with "sops exec-env".' }] : [];
+}
+
 /** A colleague who has none of the variables can still launch, as long as the host has all the secrets. */
 export function planSecrets({ application, placed, paths, host }: DeployedApplication, cluster: Cluster, env: Environment): SecretsPlan {
   const { instance } = placed;
@@ -36,8 +42,13 @@ export function planSecrets({ application, placed, paths, host }: DeployedApplic
   const unchanged = { actions: [], refusals: [], sha256: deployed };
   const sources = [...new Set(Object.values(variables))];
   const secrets = secretsOf(cluster, env);
-  const unset = sources.filter((source) => (secrets[source] ?? '') === '');
+  const unset = sources.filter((source) => secrets[source] === undefined);
   if (sources.length === 0 && deployed === undefined) return unchanged;
+  const [unusable] = sources.flatMap((source) => faultOf(secrets[source]).map((fault) => ({ source, ...fault })));
+  if (unusable !== undefined) {
+    const problem = `Application ${application.name} needs ${unusable.source}, which ${unusable.problem}.`;
+    return { ...unchanged, refusals: refusal('USAGE', problem, { where: { file: cluster.file }, todo: [unusable.todo] }) };
+  }
   if (unset.length > 0) {
     const hasAll =
       deployed !== undefined && secretNamesIn(textOnHost(host, paths.version) ?? '').join() === Object.keys(variables).toSorted().join();

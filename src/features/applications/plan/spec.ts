@@ -15,11 +15,13 @@ import { LOCAL_JARS_DIR } from '../model/bundles.js';
 import { applicationPathsOf, checkpointOf } from '../model/paths.js';
 import { principalOf } from '../model/principals.js';
 import { applicationsOf, sharedStorageOf, usesJvm, usesSpark, type Application } from '../model/settings.js';
+import { beforeFilesOf } from './before.js';
 import { kafkaAccessOf } from './kafka-access.js';
 import {
   clusterSettingsFile,
   fallbackKindsOf,
   DRAIN_MS,
+  placementFile,
   programScriptPathOf,
   pythonDriverPathOf,
   versionFilesOf,
@@ -92,6 +94,7 @@ function layoutOf(application: Application, instance: Instance, resolved: Resolv
   const access = kafkaAccessOf({ name: application.name, prefix: paths.conf, hasExecutors }, instance, resolved);
   const subject = { application, instance, resolved, program, access };
   const settings = clusterSettingsFile(subject);
+  const environment = environmentOf(subject);
   const { suffix, log4j2 } = spark.sparkGenerationOf(cluster).logging;
   // A variable such as JAVA_TOOL_OPTIONS has options too.
   const usesCds = isSpark && allowsCds(application.memory, [...application.jvmOptions, ...Object.values(application.env)]);
@@ -112,7 +115,7 @@ function layoutOf(application: Application, instance: Instance, resolved: Resolv
     ],
     cds: usesCds ? spark.sparkCdsArchive(instance, resolved) : undefined,
     software: program.all,
-    environment: environmentOf(subject),
+    environment: { ...environment, FAMS_OPS_TRACEBACK: `${paths.scratch}/traceback` },
     logs: [`${component}.log`, `${component}.out`],
     stopMs: STOP_MS,
   });
@@ -125,7 +128,7 @@ function layoutOf(application: Application, instance: Instance, resolved: Resolv
     ...(application.everyMs !== null && { scheduledGroups: scheduledGroupsOf(application, cluster) }),
     dataDirs: [],
     bundles: program.all,
-    files: [...files, ...(access.client ? [access.client.truststore] : [])],
+    files: [placementFile(subject), ...files, ...beforeFilesOf(subject, environment), ...(access.client ? [access.client.truststore] : [])],
     ...(access.client && { certificates: [access.client.certificate] }),
     ...(isSpark && { secret: spark.sparkSecretFileOf(instance, resolved) }),
     service,
@@ -193,6 +196,5 @@ function environmentOf({ application, instance, resolved, program, access }: App
     ...access.variables,
     FAMS_OPS_APPLICATION: application.name,
     FAMS_OPS_CHECKPOINT: checkpointOf(application, cluster, instance.host),
-    FAMS_OPS_TRACEBACK: `${scratch}/traceback`,
   };
 }

@@ -1,5 +1,6 @@
 // The table of applications in `status` and `applications`.
 import { formatCount } from '../../../util/text.js';
+import { formatDecimalBytes } from '../../../util/units.js';
 import { durationText } from '../../../views/duration.js';
 import { toSingleLine } from '../../../views/terminal/sanitize.js';
 import { formatTable } from '../../../views/terminal/table.js';
@@ -7,20 +8,34 @@ import type { ApplicationSummary } from '../checks/summary.js';
 
 const count = (value: number | null): string => (value === null ? '-' : formatCount(Math.round(value)));
 
+const bytes = (value: number | null = null): string => (value === null ? '-' : formatDecimalBytes(value));
+
+export const stateLabelOf = ({ state, crashLoop, isReady }: ApplicationSummary): string =>
+  crashLoop !== null ? 'crashing' : state === 'running' && !isReady ? 'unready' : state;
+
 export const formatApplications = ({ applications }: { readonly applications: readonly ApplicationSummary[] }): string =>
   applications.length === 0 ? 'This cluster runs no applications.' : applicationStatusLines(applications, detailsOf).slice(1).join('\n');
 
 export function applicationStatusLines(applications: readonly ApplicationSummary[], notesFor = notesOf): readonly string[] {
   if (applications.length === 0) return [];
-  const rows = applications.map(({ name, host, state, crashLoop, recordsPerSecond, batchMs, lag }) => [
-    name,
-    host,
-    crashLoop === null ? state : 'crashing',
-    count(recordsPerSecond),
-    batchMs === null ? '-' : durationText(batchMs),
-    count(lag),
-  ]);
-  const [title = '', ...lines] = formatTable([['APPLICATION', 'HOST', 'STATE', 'RECORDS/S', 'BATCH', 'LAG'], ...rows]).split('\n');
+  const rows = applications.map((application) => {
+    const { name, host, resources, recordsPerSecond, batchMs, lag } = application;
+    return [
+      name,
+      host,
+      stateLabelOf(application),
+      resources === null ? '-' : `${Math.round(resources.cpu * 100)}%`,
+      bytes(resources?.memoryBytes),
+      bytes(resources?.diskBytes),
+      count(recordsPerSecond),
+      batchMs === null ? '-' : durationText(batchMs),
+      count(lag),
+    ];
+  });
+  const [title = '', ...lines] = formatTable([
+    ['APPLICATION', 'HOST', 'STATE', 'CPU', 'MEMORY', 'DISK', 'RECORDS/S', 'BATCH', 'LAG'],
+    ...rows,
+  ]).split('\n');
   return [
     '',
     title,

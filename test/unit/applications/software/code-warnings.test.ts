@@ -1,7 +1,7 @@
 // What `launch` says about code that will not work as its author expects.
 import { expect, it } from 'vitest';
 import { withCodeWarnings } from '../../../../src/features/applications/flows/code-warnings.js';
-import { codeWarningsOf } from '../../../../src/features/applications/live/software/code-warnings.js';
+import { reviewCode } from '../../../../src/features/applications/live/software/code-warnings.js';
 import { applicationsOf } from '../../../../src/features/applications/model/settings.js';
 import { componentTierFilter, filterComponents } from '../../../../src/plan/component-filter.js';
 import { planLaunch } from '../../../../src/plan/plan.js';
@@ -14,7 +14,8 @@ async function warningsOf(files: Files, file: string, keys: object = {}): Promis
   const project = new Project(files);
   const cluster = { ...clusterWith({ file: project.path(file), ...keys }), file: project.cluster.file };
   const sparkStorage = { kind: 'directory', url: 'file:/s', directory: '/s' } as const;
-  return (await Promise.all(applicationsOf(cluster).map((one) => codeWarningsOf(one, { ...cluster, sparkStorage })))).flat();
+  const reviews = await Promise.all(applicationsOf(cluster).map((one) => reviewCode(one, { ...cluster, sparkStorage })));
+  return reviews.flatMap(({ faults, warnings }) => [...faults, ...warnings]);
 }
 const ofScript = (code: string, keys?: object): Promise<readonly string[]> =>
   warningsOf({ 'a.py': `import pyspark\n${code}` }, 'a.py', keys);

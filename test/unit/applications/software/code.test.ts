@@ -1,7 +1,9 @@
 // The bundle of an application's own code: what it contains, its digest and cache, and the check of a jar.
-import { rmSync, statSync, symlinkSync, truncateSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, rmSync, statSync, symlinkSync, truncateSync } from 'node:fs';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { MAX_CODE_BYTES } from '../../../../src/features/applications/live/software/code-tree.js';
+import { readRequirements } from '../../../../src/features/applications/live/software/requirements.js';
 import { applicationSoftware } from '../../../../src/features/applications/live/software/sources.js';
 import type { Application, Program } from '../../../../src/features/applications/model/settings.js';
 import type { Bundle } from '../../../../src/bundle/obtain.js';
@@ -12,6 +14,9 @@ const obtain = (project: Project, changes: Partial<Program> = {}): Promise<Bundl
 const listing = (project: Project, ...names: readonly string[]): Partial<Program> => ({
   files: names.map((name) => ({ path: project.path(name) })),
 });
+
+/** A class that only extends another, from which it may inherit main(). */
+const CLASS_FILE = '\xca\xfe\xba\xbe\0\0\0\x34\0\x05\x01\0\x01A\x07\0\x01\x01\0\x01B\x07\0\x03\0\x21\0\x02\0\x04\0\0\0\0\0\0\0\0';
 
 describe('a script', () => {
   it('is packed with what it imports, transitively, and with its files', async () => {
@@ -64,7 +69,7 @@ describe('a script', () => {
     const project = new Project({ 'job.py': 'import a', 'a.py': '', 'x/a.py': '', 'v/pyvenv.cfg': '', 'n/a\nb': '', big: '' });
     symlinkSync('.', project.path('x/loop'));
     truncateSync(project.path('big'), MAX_CODE_BYTES);
-    const reasons = { 'x/a.py': 'both be installed as a.py', v: 'virtual environment', n: 'control', x: 'symbolic link', big: '512 MiB' };
+    const reasons = { 'x/a.py': 'both be installed as a.py', v: 'virtual environment', n: 'control', x: 'symbolic link', big: '4 GiB' };
     for (const [name, reason] of Object.entries(reasons)) await expect(obtain(project, listing(project, name))).rejects.toThrow(reason);
     await expect(obtain(project, listing(project, 'no'))).rejects.toMatchObject({ code: 'BUNDLE_MISSING' });
     rmSync(project.path('job.py'));
@@ -72,9 +77,26 @@ describe('a script', () => {
   });
 });
 
+it('refuses at once what it could not finish reading', async () => {
+  const project = new Project({ 'job.py': '', 'd30/a': '', 'long.txt': `a${' '.repeat(300_000)}b${'c'.repeat(300_000)}` });
+  for (let level = 0; level < 30; level += 1) {
+    mkdirSync(project.path(`d${level}`));
+    for (const name of ['a', 'b']) symlinkSync(`../d${level + 1}`, project.path(`d${level}/${name}`));
+  }
+  execFileSync('mkfifo', [project.path('fifo.txt')]);
+  await expect(obtain(project, listing(project, 'd0'))).rejects.toThrow('Symbolic links lead');
+  expect(() => readRequirements(project.path('fifo.txt'), false)).toThrow('not a regular file');
+  expect(() => readRequirements(project.path('long.txt'), false)).toThrow('longer than');
+});
+
+it("packs the sibling directories of Quarkus' runner", { tags: ['python3'] }, async () => {
+  const project = new Project({ 'quarkus/quarkus-application.dat': '', 'app/a.jar': '', 'lib/main/b.jar': '' });
+  project.writeZip('quarkus-run.jar', { 'META-INF/MANIFEST.MF': 'Main-Class: A\n', 'A.class': CLASS_FILE });
+  const bundle = await obtain(project, { kind: 'java', main: { path: project.path('quarkus-run.jar') } });
+  expect(filesIn(bundle)).toEqual(['app/a.jar', 'lib/main/b.jar', 'quarkus-run.jar', 'quarkus/quarkus-application.dat']);
+});
+
 describe('a jar', { tags: ['python3'] }, () => {
-  /** A class that only extends another, from which it may inherit main(). */
-  const classFile = '\xca\xfe\xba\xbe\0\0\0\x34\0\x05\x01\0\x01A\x07\0\x01\x01\0\x01B\x07\0\x03\0\x21\0\x02\0\x04\0\0\0\0\0\0\0\0';
   const jarWith = (entries: Readonly<Record<string, string>>): ((mainClass: string | null) => Promise<Bundle>) => {
     const project = new Project();
     project.writeZip('my app.jar', entries);
@@ -82,7 +104,7 @@ describe('a jar', { tags: ['python3'] }, () => {
   };
 
   it('needs its main class', async () => {
-    const start = jarWith({ 'com/example/Main.class': classFile });
+    const start = jarWith({ 'com/example/Main.class': CLASS_FILE });
     expect(filesIn(await start('com.example.Main'))).toEqual(['my_app.jar']);
     await expect(start('Main')).rejects.toMatchObject({ todo: ['Did you mean "class: com.example.Main"?'] });
     await expect(start(null)).rejects.toThrow('no Main-Class');
@@ -91,8 +113,8 @@ describe('a jar', { tags: ['python3'] }, () => {
   it('of Spring Boot starts with the launcher of its manifest', async () => {
     const start = jarWith({
       'META-INF/MANIFEST.MF': 'Manifest-Version: 1.0\r\nMain-Class: org.springframework.boot.loader.la\r\n unch.JarLauncher\r\n\r\n',
-      'org/springframework/boot/loader/launch/JarLauncher.class': classFile,
-      'BOOT-INF/classes/com/example/Main.class': classFile,
+      'org/springframework/boot/loader/launch/JarLauncher.class': CLASS_FILE,
+      'BOOT-INF/classes/com/example/Main.class': CLASS_FILE,
     });
     await expect(start(null)).resolves.toMatchObject({ name: 'app-a.code' });
     await expect(start('com.example.Main')).rejects.toThrow("Spring Boot's launcher");

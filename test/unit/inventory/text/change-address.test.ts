@@ -1,6 +1,6 @@
 // Changing a host address in the inventory text while preserving its formatting.
 import { expect, it } from 'vitest';
-import { changeHostAddress } from '../../../../src/inventory/text/change-address.js';
+import { changeApplicationHosts, changeHostAddress } from '../../../../src/inventory/text/change-address.js';
 
 const changed = (text: string, from = '10.0.0.2') => changeHostAddress(text, { from, to: '10.0.0.9', ids: { brokerId: 1 } });
 
@@ -36,4 +36,11 @@ it('finds a host by its name', () => {
 
 it('returns null if no host matches', () => {
   expect(changed('hosts: [10.0.0.1]\n')).toBeNull();
+});
+
+it('changes the hosts of applications, and no other text', () => {
+  const text = 'applications:\n  - { host: OLD, args: [10.0.0.2] }\n  - hosts: [10.0.0.1, OLD] # two\n';
+  expect(changeApplicationHosts(text.replaceAll('OLD', '10.0.0.2'), { from: '10.0.0.2', to: '10.0.0.9', ids: {} })).toBe(
+    text.replaceAll('OLD', '10.0.0.9'),
+  );
 });

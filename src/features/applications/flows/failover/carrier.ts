@@ -4,6 +4,7 @@ import type { CarriedApplication } from '../../../mirror/flows/failover/particip
 import type { Translation } from '../../../mirror/live/translate.js';
 import type { MirrorTopic, Pair } from '../../../mirror/model/member.js';
 import type { GroupWithOffsets } from '../../../../model/observed.js';
+import { groupBy } from '../../../../util/collections.js';
 import type { ApplicationCheckpoint } from '../../model/checkpoint.js';
 
 export interface Handover extends Pair {
@@ -54,3 +55,11 @@ export const keepsOwnWarning = ({ primary, standby }: Pair): string =>
 
 export const leftBehindProblem = (name: string): string =>
   `The checkpoint of application ${name} has stayed behind. To keep its state, fix the cause, fail back without launching it, and fail over again.`;
+
+/** Combines the reports of an application's instances. The warnings name any whose files stay behind. */
+export const byApplication = (reports: readonly CarriedApplication[]): readonly CarriedApplication[] =>
+  [...groupBy(reports, ({ name }) => name)].map(([name, own]) => ({
+    name,
+    isCarried: own.some(({ isCarried }) => isCarried),
+    warnings: [...new Set(own.flatMap(({ warnings }) => warnings))],
+  }));

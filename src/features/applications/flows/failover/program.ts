@@ -112,7 +112,11 @@ export class ProgramCarrier implements Carrier {
       const theirs = await filesOf(target, handover).catch((error: unknown) => void reasonOf(error));
       return { kind: files.caches.length > 0 || (theirs?.hasRun === true && !theirs.files.hasState) ? 'clear' : 'none' };
     }
-    if (!target?.program) return { kind: 'stay', reason: `${handover.standby.member.cluster.file} does not declare the program` };
+    if (!target?.program)
+      return {
+        kind: 'stay',
+        reason: `${handover.standby.member.cluster.file} does not declare ${source.id === source.name ? 'the program' : `an instance for the files on ${source.current.host}`}`,
+      };
     if (source.isWorking) return { kind: 'stay', reason: 'its files follow only if it is stopped' };
     // The plan must tell of a host that cannot be reached.
     await target.next.read();

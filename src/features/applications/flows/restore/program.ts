@@ -23,14 +23,15 @@ export async function planProgramRestore(
   program: PlainProgram,
   context: CheckpointRestoreContext,
 ): Promise<ApplicationRestore> {
-  const { name, isCache, isWorking, current, next } = application;
+  const { name, id, isCache, isWorking, current, next } = application;
   const isNamed = context.named.includes(name);
   if (isCache && !isNamed) return unchanged(name);
-  const { chosen, warnings } = await chooseSaved(name, context, async (saved): Promise<SavedState | null> => {
+  const { chosen, warnings } = await chooseSaved(id, context, async (saved): Promise<SavedState | null> => {
     const description = programDescriptionSchema.safeParse(saved.description).data;
     return description ? { saved, description, ...(await translateProgramGroups(description.groups, saved.entry.at, context)) } : null;
   });
   if (isNamed) {
+    if (chosen === null && id !== name) return unchanged(name, ...warnings, `The backup has no files of its instance on ${next.host}.`);
     if (chosen === null) throw noSavedStateError(name, context, warnings);
     if (isWorking) throw runningError(name);
     const { hasState } = classifyFiles(await program.next.list(), context.topicIds.keys());

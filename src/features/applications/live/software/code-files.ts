@@ -17,16 +17,18 @@ export interface CodeContext {
   readonly classPath?: readonly string[];
   /** Called with the path of each table that is left out of a directory. */
   readonly onOmittedTable?: (path: string) => void;
+  /** Spares a file from being read to see whether it is a key or a client config. */
+  readonly isKnownPublic?: (file: CodeFile) => boolean;
 }
 
 /** Sorted by path. @throws AppError BUNDLE_MISSING for an unreadable file, BUNDLE_REFUSED for a name clash or an exceeded limit */
 export function codeFilesOf(
   program: Program,
-  { cluster, cacheDir, classPath = [], onOmittedTable }: CodeContext = {},
+  { cluster, cacheDir, classPath = [], onOmittedTable, isKnownPublic }: CodeContext = {},
 ): readonly CodeFile[] {
   const { kind, main, files, jars } = program;
   const isDirectory = isDirectoryProgram(program);
-  const isPrivate = cluster && privateFileTest(cluster, cacheDir);
+  const isPrivate = cluster && privateFileTest(cluster, cacheDir, isKnownPublic);
   const tree = new CodeTree({ keepsNodeModules: kind === 'command' });
   const staysLocal = (file: CodeFile): boolean => {
     const state = localStateOf(file);
@@ -48,10 +50,17 @@ export function codeFilesOf(
     const path = entry.startsWith('../') ? libraryPathOf(entry) : entry;
     if (!tree.has(path) && existsSync(localPath)) tree.add(path, localPath, isPrivate);
   }
+  if (kind === 'java') for (const dir of quarkusDirsOf(main.path)) tree.add(basename(dir), dir);
   if (isPython(program) && !isDirectory) addImports(tree, dirname(main.path), mainFileNameOf(program));
   if (cluster !== undefined) refuseEnvFile(tree.files.values(), cluster);
   return [...tree.files.values()].toSorted((a, b) => (a.path < b.path ? -1 : 1));
 }
+
+/** The runner of Quarkus' default layout loads these, and its manifest names only some of the jars. */
+const quarkusDirsOf = (jar: string): readonly string[] =>
+  existsSync(join(dirname(jar), 'quarkus', 'quarkus-application.dat'))
+    ? ['app', 'lib', 'quarkus'].map((name) => join(dirname(jar), name)).filter((dir) => existsSync(dir))
+    : [];
 
 const libraryPathOf = (path: string): string => `${LOCAL_JARS_DIR}/${mainFileNameOf({ kind: 'java', main: { path } })}`;
 

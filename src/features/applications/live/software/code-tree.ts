@@ -1,12 +1,14 @@
 // Collects files and directories under their paths in a bundle.
-import { existsSync, readdirSync, realpathSync, statSync, type BigIntStats } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync, type BigIntStats } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { bundleMissingError } from '../../../../bundle/errors.js';
 import { AppError, errorReasonOf } from '../../../../errors/app-error.js';
 
-/** The files are held in memory while they are packed. */
-export const MAX_CODE_BYTES = 512 << 20;
-const MAX_CODE_FILES = 100_000;
+export const MAX_CODE_BYTES = 4 * 2 ** 30;
+/** With directories, because links to them can multiply a small tree. */
+const MAX_CODE_ENTRIES = 300_000;
+
+const MAX_VISITS = 1000;
 
 export interface CodeFile {
   /** Relative to the bundle's directory. */
@@ -38,6 +40,17 @@ export function reading<T>(file: string, read: () => T, todo = 'Check that it ex
   }
 }
 
+/** A FIFO would block the read for ever. */
+export const readRegularFile = (path: string, todo?: string): Buffer =>
+  reading(
+    path,
+    () => {
+      if (!statSync(path).isFile()) throw new Error('not a regular file');
+      return readFileSync(path);
+    },
+    todo,
+  );
+
 export const statOf = (path: string, todo?: string): BigIntStats => reading(path, () => statSync(path, { bigint: true }), todo);
 
 interface TreeRules {
@@ -52,6 +65,7 @@ export class CodeTree {
   /** Every added file and directory, by its path in the bundle. */
   private readonly origins = new Map<string, CodeFile>();
   private readonly rules: TreeRules;
+  private readonly visits = new Map<string, number>();
   private bytes = 0;
 
   constructor(rules: TreeRules) {
@@ -78,7 +92,18 @@ export class CodeTree {
     if (!stats.isDirectory()) throw rejectedError('It is neither a regular file nor a directory.', localPath, 'Move it elsewhere.');
     if (ancestors.some((other) => isSameFile(other.stats, stats)))
       throw rejectedError('A symbolic link leads to a directory that contains it.', localPath, 'Remove the link.');
+    this.requireWithinLimits(entry);
+    this.countVisit(entry);
     this.addContent(entry, [...ancestors, entry], isPrivate);
+  }
+
+  /** Two links to the next directory on each of thirty levels would be a billion directories. */
+  private countVisit({ localPath, stats }: CodeFile): void {
+    const id = `${stats.dev}:${stats.ino}`;
+    const visits = (this.visits.get(id) ?? 0) + 1;
+    this.visits.set(id, visits);
+    if (visits > MAX_VISITS)
+      throw rejectedError(`Symbolic links lead to this directory more than ${MAX_VISITS} times.`, localPath, 'Remove some of the links.');
   }
 
   private addContent(dir: CodeFile, ancestors: readonly CodeFile[], isPrivate?: FileTest): void {
@@ -114,8 +139,12 @@ export class CodeTree {
   private addFile(file: CodeFile): void {
     this.files.set(file.path, file);
     this.bytes += file.link === undefined ? Number(file.stats.size) : 0;
-    if (this.bytes <= MAX_CODE_BYTES && this.files.size <= MAX_CODE_FILES) return;
-    const limit = this.bytes > MAX_CODE_BYTES ? `${MAX_CODE_BYTES >> 20} MiB` : `${MAX_CODE_FILES} files`;
+    this.requireWithinLimits(file);
+  }
+
+  private requireWithinLimits(file: CodeFile): void {
+    if (this.bytes <= MAX_CODE_BYTES && this.origins.size <= MAX_CODE_ENTRIES) return;
+    const limit = this.bytes > MAX_CODE_BYTES ? `${MAX_CODE_BYTES / 2 ** 30} GiB` : `${MAX_CODE_ENTRIES} files and directories`;
     const todo = 'Keep large data out of "file", "files" and imported packages, and list libraries in "requirements" or "packages".';
     throw rejectedError(`The application's code exceeds the limit of ${limit}.`, file.localPath, todo);
   }

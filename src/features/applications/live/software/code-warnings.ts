@@ -1,4 +1,4 @@
-// Reads the code of an application for what will not work as its author expects. The code is not run, so none of this refuses it.
+// Reads the code of an application for what will not work as its author expects. The code is not run, so the operator can overrule all of it.
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { readBundleLockFile } from '../../../../bundle/lock.js';
@@ -8,6 +8,7 @@ import { formatList } from '../../../../util/text.js';
 import { mainFileNameOf } from '../../model/bundles.js';
 import { isPython, usesSpark, type Application, type Program } from '../../model/settings.js';
 import { builderWarningsOf } from './builder-settings.js';
+import { latestIndexOf } from './code-index.js';
 import { codeFilesOf } from './code-files.js';
 import { reading, type CodeFile } from './code-tree.js';
 import { findModuleFile, moduleNameOf, nodeModulesAdviceOf } from './entry-point.js';
@@ -20,12 +21,26 @@ type Sources = ReadonlyMap<string, string>;
 
 const MAX_PACKAGE_DEPTH = 6;
 
+export interface CodeReview {
+  /** Modules that it needs, and that the host would not have. */
+  readonly faults: readonly string[];
+  readonly warnings: readonly string[];
+}
+
 /** @throws AppError if the code cannot be packed */
-export async function codeWarningsOf(application: Application, cluster: Cluster): Promise<readonly string[]> {
-  if (application.program.kind === 'java') return [];
-  const omitted: string[] = [];
-  const files = codeFilesOf(application.program, { cluster, onOmittedTable: (path) => omitted.push(path) });
-  return [...stateWarningsOf(files, omitted), ...(await sourceWarningsOf(application, files, cluster))];
+export async function reviewCode(application: Application, cluster: Cluster): Promise<CodeReview> {
+  const { program } = application;
+  if (program.kind === 'java') return { faults: [], warnings: [] };
+  const index = latestIndexOf(program);
+  const omitted = [...(index?.omittedTables ?? [])];
+  const files = index?.files ?? codeFilesOf(program, { cluster, onOmittedTable: (path) => omitted.push(path) });
+  const { faults, warnings } = await reviewSources(application, files, cluster);
+  return { faults, warnings: [...stateWarningsOf(files, omitted), ...dotenvWarningsOf(program, files), ...warnings] };
+}
+
+function dotenvWarningsOf({ main }: Program, files: readonly CodeFile[]): readonly string[] {
+  const isLeftOut = existsSync(join(main.path, '.env')) && !files.some(({ path }) => path === '.env');
+  return isLeftOut ? ['its .env is not uploaded. Give it those variables with "env" and "secretsEnv", or name that file in "files".'] : [];
 }
 
 /** `files` and imported packages are uploaded whole, so a checkpoint in them is too. */
@@ -44,15 +59,26 @@ function stateWarningsOf(files: readonly CodeFile[], omittedTables: readonly str
   ];
 }
 
-async function sourceWarningsOf(application: Application, files: readonly CodeFile[], cluster: Cluster): Promise<readonly string[]> {
+async function reviewSources(application: Application, files: readonly CodeFile[], cluster: Cluster): Promise<CodeReview> {
   const { program } = application;
-  if (program.kind === 'command') return [nodeModulesAdviceOf(files) ?? []].flat();
+  if (program.kind === 'command') return { faults: [nodeModulesAdviceOf(files) ?? []].flat(), warnings: [] };
   const sources = isPython(program) ? importedSourcesOf(program, files) : await mainClassSourceOf(program, files);
   const layout = isPython(program) && program.module === null ? layoutWarningsOf(program, sources, files, cluster) : [];
-  if (!usesSpark(application)) return layout;
+  return {
+    faults: layout,
+    warnings: usesSpark(application) ? await sparkWarningsOf(application, sources, layout.length > 0, cluster) : [],
+  };
+}
+
+async function sparkWarningsOf(
+  application: Application,
+  sources: Sources,
+  lacksModules: boolean,
+  cluster: Cluster,
+): Promise<readonly string[]> {
   if (
-    isPython(program) &&
-    layout.length === 0 &&
+    isPython(application.program) &&
+    !lacksModules &&
     sources.size > 0 &&
     ![...sources.values()].some((code) => /spark|import_module|runpy/i.test(code))
   )
@@ -64,7 +90,6 @@ async function sourceWarningsOf(application: Application, files: readonly CodeFi
     provided: (lock?.jars ?? []).map(({ artifact }) => artifact),
   };
   return [
-    ...layout,
     ...sparkFilesWarningsOf(application, sources),
     ...[...sources].flatMap(([path, code]) => builderWarningsOf(code, context).map((text) => `${path} ${text}`)),
   ];

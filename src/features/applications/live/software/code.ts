@@ -1,77 +1,66 @@
-// Packs the code of a program. While the stat stamps of its files are unchanged, a run neither hashes nor packs them.
-import { readFileSync } from 'node:fs';
-import { readdir, readFile, rm, stat } from 'node:fs/promises';
-import { join } from 'node:path';
-import type { TarFile } from '../../../../bundle/archive/tarball.js';
-import { MIN_FILE_AGE_MS, shortHash } from '../../../../bundle/cache.js';
-import { statFingerprintOf } from '../../../../bundle/file-hash.js';
-import { bundleDigestOf } from '../../../../bundle/identity.js';
+// Packs files of a program's code: all of them for `submit`, and those that a host lacks for `launch`.
+import { createHash } from 'node:crypto';
+import { readdir, rm, stat } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import type { StreamedTarFile } from '../../../../bundle/archive/tarball.js';
 import type { Bundle, ObtainBundleOptions, SoftwareSource } from '../../../../bundle/obtain.js';
 import { findPacked, storePacked } from '../../../../bundle/packed.js';
 import type { Cluster } from '../../../../model/cluster.js';
-import { writeFileAtomically } from '../../../../util/atomic-write.js';
-import { sha256 } from '../../../../util/sha256.js';
+import type { SoftwareArchiveIdentity } from '../../../../model/component.js';
+import { sumOf } from '../../../../util/collections.js';
 import { DAY_MS } from '../../../../util/units.js';
 import type { Program } from '../../model/settings.js';
-import { codeFilesOf } from './code-files.js';
-import { reading, rejectedError, type CodeFile } from './code-tree.js';
-import { requireModule } from './entry-point.js';
+import { changedWhileReadError, chunksOf, indexCode, sizeOf, type IndexedFile } from './code-index.js';
 
-/** @throws AppError BUNDLE_MISSING for an unreadable file, BUNDLE_REFUSED if the files cannot be installed or the jar cannot run */
-export async function obtainCode(
+type Release = SoftwareSource['release'];
+
+/** @throws AppError as `indexCode` does */
+export async function identifyCode(
   program: Program,
-  release: SoftwareSource['release'],
+  release: Release,
   cluster: Cluster,
   options: ObtainBundleOptions,
-): Promise<Bundle> {
-  const { cacheDir } = options;
-  const list = (classPath: readonly string[]): readonly CodeFile[] => codeFilesOf(program, { cluster, cacheDir, classPath });
-  const packed = { release, source: program.main.path, cacheName: `${release.directory}-${shortHash(program.main.path).slice(0, 8)}` };
-  const indexFile = join(cacheDir, `${packed.cacheName}.stamp`);
-  // The stamp covers the jars, so the class path that was read from them holds for as long as it does.
-  const [knownStamp, knownDigest = '', ...knownClassPath] = (await readFile(indexFile, 'utf8').catch(() => '')).split('\n');
-  const listed = list(knownClassPath);
-  requireModule(program, listed);
-  const known = knownStamp === stampOf(program, listed) ? await findPacked({ ...packed, digest: knownDigest }, cacheDir) : undefined;
+): Promise<SoftwareArchiveIdentity> {
+  const { digest, files } = await indexCode(program, release.directory, cluster, options);
+  return { ...release, digest, unpackedBytes: sumOf(files, sizeOf) };
+}
+
+/** @throws AppError as `indexCode` does */
+export async function obtainCode(program: Program, release: Release, cluster: Cluster, options: ObtainBundleOptions): Promise<Bundle> {
+  const { digest, files, cachePrefix } = await indexCode(program, release.directory, cluster, options);
+  const packed = { release, source: program.main.path, cacheName: basename(cachePrefix), digest };
+  const known = await findPacked(packed, options.cacheDir);
   if (known !== undefined) return known;
+  await removeOldEntries(cachePrefix);
+  return storePacked(packed, files.map(tarFileOf), options.cacheDir);
+}
 
-  const classPath = program.kind === 'java' ? await (await import('./jar.js')).classPathOf(program, list([])) : [];
-  const files = classPath.length + knownClassPath.length === 0 ? listed : list(classPath);
-  const stamp = stampOf(program, files);
-  const isSettled = files.every(({ stats }) => Date.now() - Number(stats.ctimeMs) >= MIN_FILE_AGE_MS);
-  if (program.kind === 'java' || program.kind === 'spark-jar') await (await import('./jar.js')).requireMainClass(program, files, classPath);
-  const contents = files.map(readCodeFile);
-  if (stampOf(program, list(classPath)) !== stamp)
-    throw rejectedError("The application's files changed while they were being read.", program.main.path, 'Retry when they are written.');
-  const digest = bundleDigestOf(
-    contents.map((file) => ({ ...file, content: file.link === undefined ? sha256(file.content) : `-> ${file.link}` })),
-  );
-  let bundle = await findPacked({ ...packed, digest }, cacheDir);
-  if (bundle === undefined) {
-    await removeOldArchives(cacheDir, packed.cacheName).catch(() => undefined);
-    bundle = await storePacked({ ...packed, digest }, contents, cacheDir);
+/** Its content fails with AppError BUNDLE_REFUSED unless it is still what was indexed. */
+export function tarFileOf(file: IndexedFile): StreamedTarFile {
+  const { path, mode, link } = file;
+  function* chunks(): Generator<Buffer> {
+    const hash = createHash('sha256');
+    for (const chunk of chunksOf(file)) {
+      hash.update(chunk);
+      yield chunk;
+    }
+    if (hash.digest('hex') !== file.content) throw changedWhileReadError(file.localPath);
   }
-  // Without the stamp, the next run only hashes the files again.
-  if (isSettled) await writeFileAtomically(indexFile, [stamp, digest, ...classPath].join('\n')).catch(() => undefined);
-  return bundle;
+  return {
+    path,
+    mode,
+    ...(link !== undefined && { link }),
+    content: { length: sizeOf(file), chunks: link === undefined ? chunks : () => [] },
+  };
 }
 
-/** Includes the main class, because a stamp also stands for the check of the jar. */
-const stampOf = ({ kind, mainClass }: Program, files: readonly CodeFile[]): string =>
-  shortHash(JSON.stringify([kind, mainClass, files.map(({ path, stats, link }) => [path, link ?? statFingerprintOf(stats).text])]));
-
-/** The content decides the mode, because the modes of two checkouts may differ. */
-function readCodeFile({ path, localPath, link }: CodeFile): TarFile {
-  if (link !== undefined) return { path, link, content: Buffer.alloc(0), mode: 0o777 };
-  const content = reading(localPath, () => readFileSync(localPath));
-  const head = content.toString('latin1', 0, 4);
-  return { path, content, mode: head.startsWith('#!') || head === '\x7fELF' ? 0o755 : 0o644 };
-}
-
-/** Each edit leaves an archive. A recent one may be in use by another run. */
-async function removeOldArchives(cacheDir: string, cacheName: string): Promise<void> {
-  for (const name of (await readdir(cacheDir)).filter((one) => one.startsWith(`${cacheName}-`))) {
-    const path = join(cacheDir, name);
-    if (Date.now() - (await stat(path)).mtimeMs > DAY_MS) await rm(path, { force: true });
+/** Each version leaves an entry in the cache. A recent one may be in use by another run. */
+export async function removeOldEntries(cachePrefix: string): Promise<void> {
+  const dir = dirname(cachePrefix);
+  try {
+    for (const name of (await readdir(dir)).filter((one) => one.startsWith(`${basename(cachePrefix)}-`)))
+      if (Date.now() - (await stat(join(dir, name))).mtimeMs > DAY_MS) await rm(join(dir, name), { force: true });
+  } catch {
+    // Another run has removed them.
   }
 }

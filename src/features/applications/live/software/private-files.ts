@@ -34,18 +34,26 @@ const privatePathsOf = ({
 const statsOf = (path: string | null | undefined): readonly BigIntStats[] =>
   typeof path === 'string' && existsSync(path) ? [statSync(path, { bigint: true })] : [];
 
+/** @param head the start of a file, in Latin-1 */
+export const hasPrivateContent = (head: string): boolean => PRIVATE_CONTENT.test(head);
+
 /** Matches the inventory, the secrets that it names, lock files, client configs, backups and the cache, also through a link. */
-export function privateFileTest(cluster: Cluster, cacheDir?: string): (file: CodeFile) => boolean {
+export function privateFileTest(
+  cluster: Cluster,
+  cacheDir?: string,
+  isKnownPublic?: (file: CodeFile) => boolean,
+): (file: CodeFile) => boolean {
   const named = [...privatePathsOf(cluster), cacheDir].flatMap(statsOf);
   const keystores = cluster.users.map(({ name }) => `${name}.pem`);
   const textOf = (path: string): string => reading(path, () => readFileSync(path, 'latin1'));
-  return ({ path, localPath, stats }) => {
+  return (file) => {
+    const { path, localPath, stats } = file;
     if (named.some((other) => isSameFile(other, stats))) return true;
     if (path.includes('node_modules/')) return false;
     const identity = join(localPath, 'backup.json');
     if (stats.isDirectory()) return existsSync(identity) && textOf(identity).includes('"clusterId"');
     if (PRIVATE_NAME.test(path) || keystores.includes(basename(path))) return true;
-    return stats.isFile() && stats.size <= MAX_CONFIG_BYTES && PRIVATE_CONTENT.test(textOf(localPath));
+    return stats.isFile() && stats.size <= MAX_CONFIG_BYTES && isKnownPublic?.(file) !== true && hasPrivateContent(textOf(localPath));
   };
 }
 

@@ -6,6 +6,7 @@ import type { LiveCluster } from '../../../../model/live.js';
 import { javaReleaseOf } from '../../../../util/class-file.js';
 import { mainFileNameOf } from '../../model/bundles.js';
 import type { Program } from '../../model/settings.js';
+import { latestIndexOf } from './code-index.js';
 import { codeFilesOf } from './code-files.js';
 import { readExecutable, type Executable } from './executable.js';
 import { classPathOf, requireMainClass } from './jar.js';
@@ -27,7 +28,7 @@ export interface HostPrograms {
 }
 
 export function commandNeedsOf(program: Program, cluster: Cluster, searchPath: string): CommandNeeds {
-  const files = codeFilesOf(program, { cluster });
+  const files = latestIndexOf(program)?.files ?? codeFilesOf(program, { cluster });
   const [word = mainFileNameOf(program)] = program.command;
   // A relative entry of PATH starts from the working directory, which shows the code.
   const dirs = searchPath.split(':').filter((dir) => !dir.startsWith('/'));

@@ -1,13 +1,13 @@
 // Translates the dependencies of a pyproject.toml, in the form of PEP 621 or of Poetry, into the lines of a requirements file.
 // Invariant: a package that the project takes from anywhere but PyPI is never requested from PyPI, where anyone may have its name.
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parse } from 'smol-toml';
 import { z } from 'zod';
 import { errorMessageOf } from '../../../../errors/app-error.js';
 import { groupBy } from '../../../../util/collections.js';
-import { reading, rejectedError } from './code-tree.js';
+import { reading, readRegularFile, rejectedError } from './code-tree.js';
 import { canonicalNameOf, extrasIn, packageNameIn } from './package-names.js';
 import { hasOwnSource, poetryDependencySchema, poetryRequirementsOf } from './poetry.js';
 
@@ -164,7 +164,7 @@ function withoutOwnName(lines: readonly string[], document: Pyproject, included:
 }
 
 function readToml<T>(file: string, schema: z.ZodType<T>): T {
-  const content = reading(file, () => readFileSync(file, 'utf8'), 'Correct its path in "requirements".');
+  const content = readRegularFile(file, 'Correct its path in "requirements".').toString();
   try {
     return schema.parse(parse(content.replace(/^\uFEFF/, '')));
   } catch (error) {

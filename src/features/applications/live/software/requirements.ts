@@ -1,9 +1,9 @@
 // Reads a pip requirements file or a pyproject.toml, together with the files that it includes.
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { sha256 } from '../../../../util/sha256.js';
 import type { LocalPath } from '../../model/settings.js';
-import { reading, rejectedError } from './code-tree.js';
+import { readRegularFile, rejectedError } from './code-tree.js';
 import { canonicalNameOf, extrasIn, packageNameIn } from './package-names.js';
 import { EXPORT_REMEDY, pyprojectLinesOf, type PyprojectLines } from './pyproject.js';
 
@@ -42,6 +42,7 @@ interface Line {
   readonly isConstraint: boolean;
 }
 
+const MAX_LINE_CHARS = 4096;
 const INCLUDE = /^(?:(-r|--requirement)|-c|--constraint)[\s=]*["']?(.+?)["']?$/;
 const FIND_LINKS = /^(?:-f|--find-links)[\s=]*["']?(.+?)["']?$/;
 const OWN_PROJECT = /^(?:(?:-e|--editable)[\s=]*)?(?:file:)?\.\/?(?:\[[^\]]*\])?$/;
@@ -62,7 +63,7 @@ export function readRequirements(file: string, hasPyspark: boolean): Requirement
   const localWheels = locations
     .filter(({ location, isConstraint }) => !isConstraint && !URL_START.test(location))
     .map(({ location }) => resolve(dirname(file), location))
-    .map((path) => sha256(reading(path, () => readFileSync(path), `Correct its path in ${file}.`)));
+    .map((path) => sha256(readRegularFile(path, `Correct its path in ${file}.`)));
   const options = lines.filter(({ text }) => text.startsWith('-')).map(optionOf);
   // The directory of a wheel differs between checkouts.
   const required = named
@@ -107,7 +108,7 @@ function ownDependenciesOf({ text, file }: Line): readonly Line[] {
   for (const path of inDirs.find(({ length }) => length > 0) ?? []) {
     const declared = path.endsWith('.toml') ? pyprojectLinesOf(path, extrasIn(text)) : undefined;
     if (declared !== undefined) return withConstraints(declared, path, false, []).filter((line) => !OWN_PROJECT.test(line.text));
-    const setup = reading(path, () => readFileSync(path, 'utf8'));
+    const setup = readRegularFile(path).toString();
     if (/install_requires\s*=(?!\s*\[\s*\])/.test(setup) && !setup.includes(basename(file)))
       throw rejectedError(
         `"${text}" needs the install_requires of ${basename(path)}, which fams-ops does not read.`,
@@ -129,7 +130,7 @@ function linesOf(file: string, isConstraint: boolean, parents: readonly string[]
   }
   if (/^(Pipfile(\.lock)?|(poetry|uv|pdm)\.lock|setup\.(py|cfg)|environment\.ya?ml)$/.test(basename(file)))
     throw rejectedError('It is neither a requirements file nor a pyproject.toml.', file, EXPORT_REMEDY);
-  const bytes = reading(file, () => readFileSync(file), `Correct its path in ${parents.at(-1) ?? '"requirements"'}.`);
+  const bytes = readRegularFile(file, `Correct its path in ${parents.at(-1) ?? '"requirements"'}.`);
   // PowerShell writes the output of pip freeze as UTF-16.
   const texts = bytes
     .toString(bytes[0] === 0xff ? 'utf16le' : 'utf8')
@@ -148,7 +149,11 @@ const withConstraints = (declared: PyprojectLines, file: string, isConstraint: b
 ];
 
 function withIncludes(texts: readonly string[], file: string, isConstraint: boolean, parents: readonly string[]): readonly Line[] {
-  return texts.flatMap((text) => {
+  return texts.flatMap((written) => {
+    // Several patterns below would take quadratic time on a long run of spaces, or on a long line.
+    const text = written.replaceAll(/\s{100,}/g, ' ');
+    if (text.replaceAll(/\s+--hash=\S+/g, '').length > MAX_LINE_CHARS)
+      throw rejectedError(`A requirement is longer than ${MAX_LINE_CHARS} characters.`, file, 'Correct that line.');
     const [, requirement, path] = INCLUDE.exec(text) ?? [];
     if (path === undefined) return [{ text, file, isConstraint }];
     if (URL_START.test(path))

@@ -37,7 +37,7 @@ export function programSoftware(prefix: string, program: Program, cluster: Clust
     release: releaseOf(name),
     lockFile: lockFileOf(name, cluster),
   });
-  const sources = [codeSource(releaseOf(code), program, cluster)];
+  const sources = [codeSource(releaseOf(code), prefix, program, cluster)];
   if (wheels !== undefined && requirements !== null)
     sources.push(
       wheelsSource({
@@ -60,9 +60,11 @@ export function programSoftware(prefix: string, program: Program, cluster: Clust
   return sources;
 }
 
-const codeSource = (release: Release, program: Program, cluster: Cluster): SoftwareSource => ({
+const codeSource = (release: Release, codeOf: string, program: Program, cluster: Cluster): SoftwareSource => ({
   release,
   isUserDefined: true,
+  codeOf,
+  identify: async (options) => (await import('./code.js')).identifyCode(program, release, cluster, options),
   obtain: async (options) => (await import('./code.js')).obtainCode(program, release, cluster, options),
 });
 

@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +24,8 @@ final class ChildProgram implements Workload {
   private static final long OUTPUT_MS = 2000;
   /** A backup suspends the program while it copies its files. */
   private static final long SUSPENDED_MS = 20_000;
+  private static final long FIRST_PROBE_MS = 100;
+  private static final long PROBE_MS = 2000;
 
   final OutputTail tail = new OutputTail();
   private final LaunchSettings settings;
@@ -29,6 +33,11 @@ final class ChildProgram implements Workload {
   private final Assignment assignment;
   private final Versions versions;
   private final Path scratch = Paths.get(System.getProperty("java.io.tmpdir"));
+  /** Both are null without `ready`. */
+  private final ReadinessProbe probe;
+  private final Readiness readiness;
+  /** Set if the launcher has ended the program for a fault of its own. */
+  volatile String killReason;
   private Process process;
   private Thread copier;
   private boolean isStopped;
@@ -38,11 +47,14 @@ final class ChildProgram implements Workload {
   /** Null with `every`, and for a version that was proven before this start. */
   private volatile FirstRecord firstRecord;
 
-  ChildProgram(LaunchSettings settings, RollingLog log, Assignment assignment, Versions versions) {
+  ChildProgram(LaunchSettings settings, RollingLog log, Assignment assignment, Versions versions) throws IOException {
     this.settings = settings;
     this.log = log;
     this.assignment = assignment;
     this.versions = versions;
+    String port = settings.get("ready.port");
+    probe = port.isEmpty() ? null : new ReadinessProbe(Integer.parseInt(port), settings.get("ready.path"), settings.get("address"));
+    readiness = probe == null ? null : new Readiness(settings.runFile("unready"), versions.current());
   }
 
   @Override
@@ -65,6 +77,8 @@ final class ChildProgram implements Workload {
 
   /** @return the exit status, once all processes of the program have ended */
   int run(Variables variables) throws IOException, InterruptedException {
+    // The other process would pass the probe in the program's place.
+    if (probe != null && probe.isListening()) throw new BindException("another process listens on port " + probe.port());
     Path script = scratch.resolve("fams-ops-program.sh");
     LocalFiles.replace(script, scriptOf(variables), false);
     synchronized (this) {
@@ -75,22 +89,42 @@ final class ChildProgram implements Workload {
       copier.setDaemon(true);
       copier.start();
     }
+    if (probe != null) Threads.daemon("fams-ops-ready", this::watchReadiness);
     int status = process.waitFor();
     kill();
     copier.join(OUTPUT_MS);
     return status;
   }
 
-  /** The version's variables apply only here, because JAVA_TOOL_OPTIONS or PATH would change the launcher. */
-  private String scriptOf(Variables variables) throws IOException {
-    StringBuilder script = new StringBuilder("echo $$ >" + quote(pidFile()) + "\n. " + quote(settings.version().resolve("version.sh")) + "\n");
-    variables.environment().forEach((name, value) -> script.append("export " + name + "=" + quote(value) + "\n"));
-    return script + "exec " + command() + " " + quoteAll(variables.arguments()) + "\n";
+  private void watchReadiness() throws InterruptedException {
+    for (; isRunning(); Thread.sleep(readiness.hasAnswered() ? PROBE_MS : FIRST_PROBE_MS)) {
+      if (isPausedByBackup()) continue;
+      String reason = readiness.observe(probe.problem(), Launcher.workingMs());
+      if (reason == null) continue;
+      killReason = reason;
+      drain(TimeUnit.SECONDS.toMillis(STOP_SECONDS));
+    }
   }
 
-  private String command() throws IOException {
+  /** See templates/scripts/program-state-copy.sh. The marker has the pid of that script. */
+  private boolean isPausedByBackup() {
+    Path prefix = settings.runFile("paused-");
+    String[] markers = prefix.getParent().toFile().list((directory, name) -> name.startsWith(prefix.getFileName().toString()));
+    return markers != null && Arrays.stream(markers).anyMatch(name -> new File("/proc", name.replaceFirst(".*paused-(\\d+)-\\d+$", "$1")).exists());
+  }
+
+  /** The version's variables apply only here, because JAVA_TOOL_OPTIONS or PATH would change the launcher. */
+  private String scriptOf(Variables variables) throws IOException {
+    String command = command(variables);
+    StringBuilder script = new StringBuilder("echo $$ >" + quote(pidFile()) + "\n. " + quote(settings.version().resolve("version.sh")) + "\n");
+    variables.environment().forEach((name, value) -> script.append("export " + name + "=" + quote(value) + "\n"));
+    return script + "exec " + command + " " + quoteAll(variables.arguments()) + "\n";
+  }
+
+  private String command(Variables variables) throws IOException {
     if (settings.get("kind").equals("java")) {
       JavaCommand java = new JavaCommand(settings, scratch);
+      variables.override(InlineKey.variablesFor(java.clientJars, System.getenv(), scratch));
       // version.sh sets the shell's arguments to the heap and the user's options.
       return "\"$JAVA_HOME/bin/java\" " + quoteAll(java.options) + " \"$@\" " + quoteAll(java.entry);
     }
@@ -128,18 +162,25 @@ final class ChildProgram implements Workload {
   public synchronized Phase phase() {
     long ms = Launcher.workingMs();
     try {
-      String pid = readyMs == 0 ? LocalFiles.read(pidFile()) : null;
+      if (readyMs == 0 && probe != null && readiness.hasAnswered()) readyMs = ms;
+      String pid = readyMs == 0 && probe == null ? LocalFiles.read(pidFile()) : null;
       if (pid != null && !pid.isEmpty() && startUp.hasEnded(Paths.get("/proc", pid.trim()), ms)) readyMs = ms;
     } catch (IOException | UncheckedIOException e) {
       // The process or one of its threads has just ended.
     }
     if (readyMs == 0) return Phase.STARTING;
+    if (killReason != null || probe != null && readiness.problem() != null) return Phase.READY;
     if (firstRecord != null && firstRecord.isAwaited()) return Phase.READY;
     return ms - readyMs >= READY_TO_PROVEN_MS && settings.everyMs() == 0 ? Phase.PROVEN : Phase.READY;
   }
 
   @Override
   public void describe(Json state) {
+    String problem = probe == null || !isRunning() ? null : readiness.problem();
+    if (problem != null) {
+      state.put("reason", problem).put("unreadyMs", Launcher.workingMs() - readiness.sinceMs());
+      return;
+    }
     try {
       String pid = LocalFiles.read(pidFile());
       String stat = pid == null ? null : LocalFiles.read(Paths.get("/proc", pid.trim(), "stat"));
@@ -165,6 +206,12 @@ final class ChildProgram implements Workload {
     process.waitFor(timeoutMs, TimeUnit.MILLISECONDS);
     kill();
     copier.join(OUTPUT_MS);
+  }
+
+  @Override
+  public void killFor(String reason) {
+    killReason = reason;
+    kill();
   }
 
   @Override

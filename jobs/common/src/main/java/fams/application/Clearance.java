@@ -22,7 +22,8 @@ final class Clearance {
   private final Workload workload;
   private final Variables variables;
   private final Semaphore wakeUp = new Semaphore(0);
-  private volatile boolean isMarked;
+  /** The name under which the cluster knows of its state; null while it has none. */
+  private volatile String markedName;
   /** Null while the application may run. */
   volatile Hold hold;
 
@@ -40,6 +41,7 @@ final class Clearance {
     for (;;) {
       try {
         Assignment assignment = generation.assignment();
+        DiskGuard.requireSpace(settings.runFile("full-disk"));
         requirePrimary();
         assignment.require();
         String root = settings.get("sharedDirectory");
@@ -47,12 +49,13 @@ final class Clearance {
         if (settings.runsOnCluster()) heartbeat.requireNoneOfOtherCluster(assignment.clusterId(), settings.runFile("reset"), settings.runFile("changes"));
         checkpoint.resetIfRequested(settings.runFile("reset"), () -> workload.erase(checkpoint));
         workload.prepare();
+        String stateName = settings.stateName();
         StateMarker marker = assignment.stateMarker();
         boolean hadOtherHost = open(assignment, marker);
         String lostState = variables.keepLiteralCheckpoint(checkpoint, generation::storageAt);
         boolean hasState = hasState();
         if (marker != (hasState ? StateMarker.STATEFUL : StateMarker.STATELESS)) assignment.setStateMarker(hasState);
-        isMarked = hasState;
+        markedName = hasState ? stateName : null;
         setHold(null);
         if (lostState != null) {
           Thread.sleep(Launcher.MIN_UPTIME_MS);
@@ -121,9 +124,10 @@ final class Clearance {
   /** Tells the cluster of the application's first state. */
   void markState() throws Hold, IOException {
     noteFiles();
-    if (isMarked || !hasState()) return;
+    String stateName = settings.stateName();
+    if (stateName.equals(markedName) || !hasState()) return;
     generation.assignment().setStateMarker(true);
-    isMarked = true;
+    markedName = stateName;
   }
 
   /** Holds a scheduled application that loses its checkpoint between two runs. */

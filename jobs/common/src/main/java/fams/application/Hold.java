@@ -13,7 +13,9 @@ final class Hold extends Exception {
     /** Another host runs the application, or the cluster is a standby. */
     UNASSIGNED,
     /** The checkpoint is missing, outdated, or not for this cluster and its topics. */
-    CHECKPOINT
+    CHECKPOINT,
+    /** It has filled a disk that has Kafka's data. */
+    DISK
   }
 
   /** What is wrong with a checkpoint, which decides the remedy. The names are part of the state file too. */

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 /** Finds an installed file that the program has changed, such as a database that was uploaded with its code. An update would replace it. */
 final class InstalledFiles {
   /** See templates/scripts/written-files.sh. */
-  private static final long BUNDLE_MTIME_MS = 1_426_032_000_000L;
+  static final long BUNDLE_MTIME_MS = 1_426_032_000_000L;
 
   private InstalledFiles() {}
 

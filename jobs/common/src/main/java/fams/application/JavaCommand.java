@@ -2,6 +2,7 @@ package fams.application;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -26,6 +27,8 @@ final class JavaCommand {
 
   final List<String> options = new ArrayList<>();
   final List<String> entry;
+  /** The main jar, and the one with its Kafka client unless that is nested. */
+  final List<Path> clientJars = new ArrayList<>();
 
   JavaCommand(LaunchSettings settings, Path scratch) throws IOException {
     Path jar = settings.code().resolve(settings.get("main"));
@@ -33,6 +36,9 @@ final class JavaCommand {
     List<Path> classPath = new ArrayList<>(Arrays.asList(jar, settings.code()));
     classPath.addAll(settings.libraries());
     try (URLClassLoader own = loaderOf(classPath)) {
+      clientJars.add(jar);
+      URL version = own.findResource("kafka/kafka-version.properties");
+      if (version != null && version.getProtocol().equals("jar")) clientJars.add(Paths.get(URI.create(version.getPath().replaceFirst("!/.*", ""))));
       // An application.yml on the class path would hide the one in the jar. Spring Boot finds it in the working directory.
       if (has(own, "BOOT-INF/", "org/springframework/boot/loader/")) classPath.remove(settings.code());
       else addDefaults(own, Paths.get(settings.get("clientJars")), classPath);

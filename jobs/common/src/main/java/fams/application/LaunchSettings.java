@@ -2,6 +2,7 @@ package fams.application;
 
 import java.io.IOException;
 import java.io.Reader;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,12 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The settings of the cluster, which are always the current ones, and those of the version of the application that runs. */
 final class LaunchSettings {
   private final Properties properties = new Properties();
+  private final Path placementFile;
 
   LaunchSettings(Path clusterFile) throws IOException {
+    placementFile = Paths.get(clusterFile.toString().replaceFirst("\\.properties$", ".placement.properties"));
     properties.putAll(load(clusterFile));
     properties.putAll(load(version().resolve("version.properties")));
   }
@@ -78,6 +82,27 @@ final class LaunchSettings {
   /** 0 unless the application is scheduled. */
   long everyMs() {
     return get("everyMs").isEmpty() ? 0 : Long.parseLong(get("everyMs"));
+  }
+
+  /** Differs for each instance of an application that has several, because each has files of its own. */
+  String stateName() {
+    String instance = placement().getProperty("instance");
+    return instance == null ? get("name") : get("name") + "." + instance;
+  }
+
+  /** The data directories of Kafka's nodes on this host. */
+  List<Path> kafkaDirectories() {
+    Properties placement = placement();
+    return placement.stringPropertyNames().stream().filter(key -> key.startsWith("kafkaDirectory.")).sorted().map(key -> Paths.get(placement.getProperty(key))).collect(Collectors.toList());
+  }
+
+  /** The settings that can change without a restart. */
+  private Properties placement() {
+    try {
+      return Files.exists(placementFile) ? load(placementFile) : new Properties();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   boolean usesSpark() {

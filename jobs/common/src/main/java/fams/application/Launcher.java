@@ -47,6 +47,8 @@ public final class Launcher {
   private final Status status;
   private final Workload workload;
   private final Variables variables;
+  private final Processes processes;
+  private final Resources resources;
   /** Null without `every`. */
   private final Schedule schedule;
   volatile boolean isStopping;
@@ -69,6 +71,8 @@ public final class Launcher {
     versions = new Versions(settings);
     generation = new Generation(settings);
     checkpoint = new Checkpoint(generation.storageAt(settings.get("checkpoint")), settings.get("checkpoint"), settings.get("address"), settings.runFile("checkpoint"));
+    processes = new Processes("FAMS_OPS_TRACEBACK=" + System.getenv("FAMS_OPS_TRACEBACK"), settings.usesSpark());
+    resources = new Resources(this, processes);
     workload = settings.usesSpark() ? generation.sparkWorkload(this) : new ChildProgram(settings, log, generation.assignment(), versions);
     variables = new Variables(settings, System.getenv());
     clearance = new Clearance(this, workload, variables);
@@ -97,6 +101,7 @@ public final class Launcher {
     say("starting the application");
     startedNs = System.nanoTime();
     daemon("fams-ops-watch", clearance::watch);
+    resources.watch(workload);
     try {
       if (workload instanceof ChildProgram) runChild((ChildProgram) workload);
       generation.onRemovedByMaster(reason -> {
@@ -121,6 +126,7 @@ public final class Launcher {
     int code = program.run(variables);
     if (code == 0) Thread.sleep(SIGNAL_MS);
     if (isStopping) Thread.currentThread().join();
+    if (program.killReason != null) fail(program.killReason, program.tail.text());
     say("the program has exited with status " + code);
     if (status.recordReportedFailure(program.tail.text())) System.exit(code == 0 ? EXIT_FAILED : code);
     // The output of a program that was ended from outside says nothing about it.
@@ -161,7 +167,7 @@ public final class Launcher {
       Workload.Phase phase = startedNs == 0 ? Workload.Phase.STARTING : workload.phase();
       if (phase != Workload.Phase.STARTING && !isStopping) quietly(phase == Workload.Phase.PROVEN ? versions::markProven : versions::markReady);
       // `launch` returns once this is reported, and a backup may follow at once.
-      if (!isReady && phase != Workload.Phase.STARTING) findChangedFile();
+      if (!isReady && phase != Workload.Phase.STARTING) findWrittenFiles();
       isReady |= phase != Workload.Phase.STARTING;
       writeState();
       // Child processes and native code write past System.out.
@@ -172,6 +178,10 @@ public final class Launcher {
 
   private void findChangedFile() {
     quietly(() -> changedFile = InstalledFiles.findChanged(settings.version().resolve("shipped/code"), settings.code()));
+    findWrittenFiles();
+  }
+
+  private void findWrittenFiles() {
     if (!settings.usesSpark() && fileElsewhere == null) quietly(this::findFileElsewhere);
     quietly(() -> writtenFiles = WrittenFiles.describe(settings.version(), fileElsewhere));
   }
@@ -179,7 +189,7 @@ public final class Launcher {
   /** The parent of the run directory is the cluster's, with the code, the logs and the working directory. */
   private void findFileElsewhere() throws IOException {
     Path base = Paths.get(settings.get("run")).getParent().getParent();
-    fileElsewhere = OpenFiles.findOutside(Arrays.asList(base, Paths.get(checkpoint.location()), Paths.get(settings.get("workingDirectory"))));
+    fileElsewhere = OpenFiles.findOutside(Arrays.asList(base, Paths.get(checkpoint.location()), Paths.get(settings.get("workingDirectory"))), processes.list());
   }
 
   private void writeState() {
@@ -188,7 +198,7 @@ public final class Launcher {
     status.write(isHeld ? "held" : isStopping ? "stopping" : isWaiting ? "waiting" : isReady ? "running" : "starting", reason, state -> {
       if (startedNs != 0 && settings.usesSpark()) state.put("appId", JobWatch.appId()).put("webUrl", generation.webUrl());
       if (schedule != null) state.raw("schedule", schedule.describe().toString());
-      workload.describe(state.put("changedFile", changedFile).raw("written", writtenFiles));
+      workload.describe(state.put("changedFile", changedFile).raw("written", writtenFiles).raw("resources", resources.describe()));
     });
   }
 

@@ -4,11 +4,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.Paths;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,42 +21,34 @@ final class OpenFiles {
   private OpenFiles() {}
 
   /**
-   * A file that a descendant of this process can change in place. One that is open only for appending is usually a log.
+   * A file that one of the processes can change in place. One that is open only for appending is usually a log.
    * @param known the directories whose files are accounted for
    * @return null if there is none
    */
-  static String findOutside(List<Path> known) throws IOException {
+  static String findOutside(List<Path> known, List<Path> processes) throws IOException {
+    for (Map.Entry<Path, Integer> open : writableOutside(known, processes).entrySet())
+      if ((open.getValue() & APPEND) == 0 && !NO_STATE.matcher(open.getKey().toString()).find()) return open.getKey().toString();
+    return null;
+  }
+
+  /** The regular files that are open for writing, each with its flags. */
+  static Map<Path, Integer> writableOutside(List<Path> known, List<Path> processes) throws IOException {
     List<Path> roots = new ArrayList<>();
     for (Path directory : known) if (Files.exists(directory)) roots.add(directory.toRealPath());
-    for (Path process : descendants()) {
+    Map<Path, Integer> found = new TreeMap<>();
+    for (Path process : processes) {
       try {
         for (Path descriptor : LocalFiles.list(process.resolve("fd"))) {
           Path file = Files.readSymbolicLink(descriptor);
-          if (!file.isAbsolute() || NO_STATE.matcher(file.toString()).find() || roots.stream().anyMatch(file::startsWith)) continue;
+          if (!file.isAbsolute() || roots.stream().anyMatch(file::startsWith)) continue;
           Matcher flags = FLAGS.matcher(String.valueOf(LocalFiles.read(process.resolve("fdinfo").resolve(descriptor.getFileName()))));
           int bits = flags.find() ? Integer.parseInt(flags.group(1), 8) : 0;
-          if ((bits & ACCESS_MODE) != 0 && (bits & APPEND) == 0 && Files.isRegularFile(file)) return file.toString();
+          if ((bits & ACCESS_MODE) != 0 && Files.isRegularFile(file)) found.merge(file, bits, (a, b) -> a & b);
         }
       } catch (IOException | UncheckedIOException e) {
         // The process has ended, or has closed the file.
       }
     }
-    return null;
-  }
-
-  private static List<Path> descendants() throws IOException {
-    Map<String, List<Path>> byParent = new HashMap<>();
-    for (Path process : LocalFiles.list(Paths.get("/proc"))) {
-      try {
-        String stat = process.getFileName().toString().matches("\\d+") ? LocalFiles.read(process.resolve("stat")) : null;
-        if (stat != null) byParent.computeIfAbsent(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[1], parent -> new ArrayList<>()).add(process);
-      } catch (IOException e) {
-        // The process has ended.
-      }
-    }
-    List<Path> found = new ArrayList<>();
-    found.add(Paths.get("/proc/self").toRealPath());
-    for (int i = 0; i < found.size(); i++) found.addAll(byParent.getOrDefault(found.get(i).getFileName().toString(), new ArrayList<>()));
-    return found.subList(1, found.size());
+    return found;
   }
 }

@@ -30,10 +30,9 @@ final class StartUp {
     return true;
   }
 
-  /** The fields after the name. */
   private static String[] statOf(Path process) throws IOException {
-    String stat = LocalFiles.read(process.resolve("stat"));
-    if (stat == null || stat.isEmpty()) throw new IOException(process + " has ended");
-    return stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+    String[] stat = Processes.statOf(process);
+    if (stat.length == 0) throw new IOException(process + " has ended");
+    return stat;
   }
 }

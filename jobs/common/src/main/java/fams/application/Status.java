@@ -30,7 +30,7 @@ final class Status {
   Status(LaunchSettings settings, Secrets secrets) throws IOException, NoSuchAlgorithmException {
     this.settings = settings;
     this.secrets = secrets;
-    Path file = Paths.get(settings.get("secrets"));
+    Path file = settings.version().resolve("secrets");
     byte[] digest = Files.exists(file) ? MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)) : null;
     secretsSha256 = digest == null ? null : String.format("%064x", new BigInteger(1, digest));
   }

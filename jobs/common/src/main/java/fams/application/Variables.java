@@ -22,6 +22,7 @@ final class Variables {
 
   private final LaunchSettings settings;
   private final Map<String, String> values = new HashMap<>();
+  private final Map<String, String> overrides = new HashMap<>();
 
   Variables(LaunchSettings settings, Map<String, String> environment) {
     this.settings = settings;
@@ -53,14 +54,21 @@ final class Variables {
     return false;
   }
 
+  /** Gives variables other values, for the program and for the references to them. */
+  void override(Map<String, String> changed) {
+    changed.forEach(values::replace);
+    overrides.putAll(changed);
+  }
+
   List<String> arguments() {
     return settings.list("arg").stream().map(this::expand).collect(Collectors.toList());
   }
 
-  /** Only the variables that have a reference. */
+  /** Only the variables that have a reference, or another value than the launcher's. */
   Map<String, String> environment() {
     Map<String, String> environment = settings.section("template.");
     environment.replaceAll((name, text) -> expand(text));
+    environment.putAll(overrides);
     return environment;
   }
 

@@ -40,6 +40,9 @@ interface Workload {
   /** Ends its child processes at once. */
   default void kill() {}
 
+  /** Ends its child processes at once, and fails for this reason. */
+  default void killFor(String reason) {}
+
   /** Why the return of the main method is a failure; null if the application has finished. */
   default String unfinished() {
     return null;

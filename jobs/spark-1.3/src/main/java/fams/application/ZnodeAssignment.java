@@ -2,6 +2,7 @@ package fams.application;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -11,15 +12,14 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
-/** A znode names the host of the application. Kafka 0.8 cannot reject a client, so a host that is cut off stops by itself. */
+/** A znode names the hosts of the application. Kafka 0.8 cannot reject a client, so a host that is cut off stops by itself. */
 final class ZnodeAssignment implements Assignment {
   private static final int TIMEOUT_MS = 5000;
   /** See FENCING_MS in src/features/applications/flows/executors.ts. */
   private static final long LEASE_MS = 15_000;
   private final String servers;
   private final String path;
-  /** Beside the assignments, because it outlives the removal of the application, as its checkpoint does. */
-  private final String markerPath;
+  private final LaunchSettings settings;
   private final String address;
   private ZooKeeper client;
 
@@ -38,14 +38,14 @@ final class ZnodeAssignment implements Assignment {
   ZnodeAssignment(LaunchSettings settings) {
     servers = settings.get("zookeeper");
     path = settings.get("znode");
-    markerPath = path.replaceFirst("/[^/]+/([^/]+)$", "/state-of-$1");
+    this.settings = settings;
     address = settings.get("address");
   }
 
   @Override
   public void require() throws Hold {
     String assigned = read(path).value;
-    if (!assigned.equals(address)) throw new Hold(Hold.Cause.UNASSIGNED, "the application is assigned to " + (assigned.isEmpty() ? "no host" : assigned));
+    if (!Arrays.asList(assigned.split(",")).contains(address)) throw new Hold(Hold.Cause.UNASSIGNED, "the application is assigned to " + (assigned.isEmpty() ? "no host" : assigned));
   }
 
   @Override
@@ -66,18 +66,24 @@ final class ZnodeAssignment implements Assignment {
 
   @Override
   public StateMarker stateMarker() throws Hold {
-    String value = read(markerPath).value;
+    String value = read(markerPath()).value;
     return value.isEmpty() ? StateMarker.UNKNOWN : Boolean.parseBoolean(value) ? StateMarker.STATEFUL : StateMarker.STATELESS;
   }
 
   @Override
   public void setStateMarker(boolean hasState) throws Hold {
+    String markerPath = markerPath();
     byte[] value = Boolean.toString(hasState).getBytes(StandardCharsets.UTF_8);
     Reply reply = request(replies -> {
       client.create(markerPath, value, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT, (code, name, context, created) -> {}, null);
       client.setData(markerPath, value, -1, (code, name, context, stat) -> replies.add(new Reply(Code.get(code), "", 0)), null);
     });
     if (reply.code != Code.OK) throw new Hold(Hold.Cause.UNAVAILABLE, "cannot create the znode " + markerPath);
+  }
+
+  /** Beside the assignments, because it outlives the removal of the application, as its checkpoint does. */
+  private String markerPath() {
+    return path.replaceFirst("/[^/]+/[^/]+$", "/state-of-" + settings.stateName());
   }
 
   private Reply read(String znode) throws Hold {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
@@ -28,7 +29,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
  * The consumer group that is named after the application. Its ACL is the assignment: the application has another principal on each host,
- * and only one of them has ACLs, so the brokers themselves reject a copy on any other host.
+ * and only those of its hosts have ACLs, so the brokers themselves reject a copy on any other host.
  */
 final class ApplicationGroup implements Assignment {
   private static final String TIMEOUT_MS = "8000";
@@ -38,15 +39,14 @@ final class ApplicationGroup implements Assignment {
   private final Properties client;
   /** The brokers' other addresses, separated by commas. */
   private final String advertised;
-  private final GroupConfig marker;
+  private final Supplier<String> stateName;
   private Admin admin;
 
-  ApplicationGroup(String name, Properties client, String advertised) {
+  ApplicationGroup(String name, Supplier<String> stateName, Properties client, String advertised) {
     this.advertised = advertised;
     this.name = name;
     this.client = client;
-    // See markerGroupOf in src/features/applications/model/principals.ts.
-    marker = new GroupConfig(client, "fams-ops-state-of-" + name, MARKER_KEY);
+    this.stateName = stateName;
     client.put("client.id", "fams-ops-" + name);
     client.put("default.api.timeout.ms", TIMEOUT_MS);
     client.put("request.timeout.ms", "4000");
@@ -88,7 +88,7 @@ final class ApplicationGroup implements Assignment {
   @Override
   public StateMarker stateMarker() throws Hold {
     try {
-      String value = marker.read(anyBroker());
+      String value = marker().read(anyBroker());
       return value == null ? StateMarker.UNKNOWN : value.equals("earliest") ? StateMarker.STATEFUL : StateMarker.STATELESS;
     } catch (IOException | KafkaException e) {
       throw holdFor(e);
@@ -98,10 +98,15 @@ final class ApplicationGroup implements Assignment {
   @Override
   public void setStateMarker(boolean hasState) throws Hold {
     try {
-      marker.write(anyBroker(), hasState ? "earliest" : "latest");
+      marker().write(anyBroker(), hasState ? "earliest" : "latest");
     } catch (IOException | KafkaException e) {
       throw holdFor(e);
     }
+  }
+
+  /** See markerGroupOf in src/features/applications/model/principals.ts. */
+  private GroupConfig marker() {
+    return new GroupConfig(client, "fams-ops-state-of-" + stateName.get(), MARKER_KEY);
   }
 
   /** In KRaft, the controller that a client is told of is a random live broker. */
