@@ -1,6 +1,7 @@
 // The cluster of a soak without a standby: four hosts, listener certificates from a company CA, and a backup.
 import { join } from 'node:path';
 import { writeScript } from './application/application.js';
+import { writeSoakService } from './application/service.js';
 import { ALL_HOSTS, inventoryText, KEY_PASSPHRASE_ENV, type DesiredState } from './inventory.js';
 import { ListenerCertificates } from './listener-certificates.js';
 import { Pipeline } from './pipeline/pipeline.js';
@@ -28,7 +29,7 @@ export class SoakCluster extends Site {
   }
 
   writeInventory(state: DesiredState): Promise<void> {
-    if (state.application !== null) writeScript(this, state.application);
+    if (state.application !== null) for (const write of [writeScript, writeSoakService]) write(this, state.application);
     return this.writeInventoryText(inventoryText(state, this.bed.address));
   }
 }

@@ -1,6 +1,7 @@
 // The part of the inventory that operations change, and the inventory file that results from it.
 import { stringify } from 'yaml';
 import { APPLICATION_USER, applicationEntry, TOTALS_TOPIC, type DesiredApplication } from './application/inventory.js';
+import { serviceEntry } from './application/service.js';
 import { PIPELINE_TOPICS, PIPELINE_USERS, pipelineSection, SOURCE_RELEASES } from './pipeline/inventory.js';
 
 /** A cluster that is created with the older release is never finalized, so it can always roll back. */
@@ -86,7 +87,7 @@ export function inventoryText(state: DesiredState, address: (host: number) => st
     ssh: { passwordEnv: SSH_PASSWORD_ENV },
     hosts: hostsOf(state).map((host) => ({ address: address(host), roles: rolesOf(host, state) })),
     ...(state.hasConnect && { connect: pipelineSection(state.sourceRelease) }),
-    ...(state.application !== null && { applications: [applicationEntry(address(state.application.host), TOPIC)] }),
+    ...(state.application !== null && { applications: [applicationEntry(address(state.application.host), TOPIC), serviceEntry(address)] }),
     tls: {
       certificate: 'pki/kafka.crt',
       key: 'pki/kafka.key',

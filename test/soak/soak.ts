@@ -1,6 +1,7 @@
 // The soak of one cluster: provisions the cluster, starts the clients, runs steps, and checks the outcome.
 import { join } from 'node:path';
 import { checkTotals, expectNewTotals, installPython } from './application/application.js';
+import { expectService } from './application/service.js';
 import { checkHistory, checkRestore, describeAnomaly } from './checker.js';
 import { hasSucceeded } from './cli.js';
 import { Clients, readLog } from './clients.js';
@@ -133,6 +134,7 @@ export class Soak extends SoakRun<Step> {
     await this.clients.expectProgress(state.partitions);
     if (state.hasConnect) await this.cluster.pipeline.expectProgress();
     if (state.application !== null) await expectNewTotals(this.cluster, state.application, state.partitions);
+    if (state.application !== null) await expectService(this.cluster, state.application);
     await this.cluster.learnKeys(hostsOf(state));
   }
 }

@@ -26,4 +26,4 @@ export const applicationEntry = (host: string, source: string): object => ({
   memory: '512m',
 });
 
-export const isAboutApplication = ({ target }: { readonly target: string }): boolean => target.endsWith(`/${COMPONENT}`);
+export const isAboutApplication = ({ target }: { readonly target: string }): boolean => target.includes('/app-');
