@@ -34,6 +34,7 @@ export type WorkloadImpactKind =
   | 'application-absent'
   | 'application-unstable'
   | 'service-stopped'
+  | 'hot-list-input'
   | 'connector-behind'
   | 'connector-skips'
   | 'standby-behind'

@@ -27,6 +27,8 @@ export interface ReplicaComparison {
   readonly shorter?: readonly IncompleteReplica[];
   /** The replicas that have lost a segment whose records no other replica has either. Nothing is left to protect. */
   readonly irrecoverable?: readonly IncompleteReplica[];
+  /** One replica of each partition whose directories were all deleted, so that Kafka has begun it anew. */
+  readonly emptied?: readonly IncompleteReplica[];
   /** The reachable hosts whose replicas could not be compared, with the reason. */
   readonly unread: ReadonlyMap<HostName, string>;
 }

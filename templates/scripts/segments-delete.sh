@@ -62,6 +62,7 @@ while [ $# -ge 3 ]; do
     if roll "$1" "$2" "$3"; then delete_before "$1" "$2"; fi
   elif [ -d "$1" ]; then
     output=$(rm -rf -- "$1" 2>&1) || fail "$output"
+    { echo "$1 nothing" >>"$run.trimmed"; } 2>/dev/null
     note_repair "$1"
     result=changed
   fi

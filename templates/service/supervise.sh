@@ -8,6 +8,7 @@
 # - COMPONENT.waits: written by a child that must wait before it starts the service; contains the reason and is removed afterwards
 # - COMPONENT.finished: an application has exited with 0, and stays stopped until it is started or changed
 # - COMPONENT.succeeded: a run of a scheduled application has exited with 0
+# - kafka.removed: REPLICA OFFSET TIME for each replica whose directory was missing at a start
 # - COMPONENT.events: the starts and exits of the service, for the cluster history
 set -u
 umask 022
@@ -77,6 +78,19 @@ demote_incomplete() {
   sh "$base/bin/demote.sh" "$base"
 }
 
+# note_removed_replicas: Kafka creates a missing replica again, empty, and then nothing else shows that it had records.
+note_removed_replicas() {
+  [ "$component" != kafka ] || needs dir | while IFS= read -r data_dir; do
+    flushed=$data_dir/recovery-point-offset-checkpoint
+    while read -r topic partition offset; do
+      [ "${offset:-0}" != 0 ] && [ ! -d "$data_dir/$topic-$partition" ] || continue
+      # shellcheck disable=SC3013 # dash, bash and busybox all know -nt
+      [ "$run.trimmed" -nt "$flushed" ] && grep -qxF -e "$topic-$partition nothing" "$run.trimmed" ||
+        echo "$topic-$partition $offset $(date +%s)" >>"$run.removed"
+    done <"$flushed"
+  done
+} 2>/dev/null
+
 # yield_memory: when memory runs out, Linux kills applications and Spark, with all their children, before any node of Kafka.
 yield_memory() {
   case $component in
@@ -110,6 +124,7 @@ launch() {
     claim "$run.child" || exit 1
     [ ! -e "$run.down" ] || exit 0
     await_peer_names
+    note_removed_replicas
     demote_incomplete
     yield_memory
     exec sh "$base/bin/$component.run"

@@ -30,6 +30,17 @@ describeCluster('a single broker', { hosts: 1 }, ({ bed, fams, faults, kcat }) =
     await expectAvailable();
   });
 
+  it('warns of a partition whose directory was deleted while it was stopped, until the loss is accepted', async () => {
+    await kcat.produceKeyed(TOPIC, Array.from({ length: 30 }, (_, i) => `${i}:page1|1|0.5|1`));
+    await fams.run('stop', 'kafka', '--yes', '--allow', 'downtime');
+    await faults.run(1, ['rm', '-r', `/home/fams/kafka-logs/${TOPIC}-0`]);
+    await fams.run('start');
+    const finding = (await fams.exitWith(3, 'verify', '--fast')).result.checks.find(({ id }) => id === 'kafka.corruption');
+    expect(finding?.message).toContain('somebody has deleted its directory');
+    await faults.run(1, finding?.commands.at(-1)?.argv ?? []);
+    await expectAvailable();
+  });
+
   it('reports that it is waiting for ZooKeeper, and recovers when ZooKeeper is back', async () => {
     await fams.run('stop', 'zookeeper', '--yes');
     await faults.signal(1, 'kafka', 'KILL');

@@ -66,6 +66,7 @@ export const kafkaCorruption = check({
       ...unloadablePartitions(corruption),
       ...placed.flatMap((broker) => unfinishedRepairs(broker, logs.get(broker.instance.host.name)?.kept ?? [], metadata)),
       ...irrecoverableSegments(comparison),
+      ...emptiedPartitions(comparison, placed),
       ...(corruption.groups === null ? [unknown(CLUSTER_FINDING_TARGET, UNREAD_GROUPS, 'See the kafka.lag check.')] : []),
     ];
     if (findings.length === 0) return [ok(CLUSTER_FINDING_TARGET, 0, 'no corrupt replica has been encountered')];
@@ -105,6 +106,21 @@ function irrecoverableSegments({ irrecoverable = [] }: ReplicaComparison): reado
       own.length,
       `somebody has deleted segments of ${formatList(segments, 3)}, and no replica has those records any more`,
       remedy`${restore}${groups}To accept the loss, run ${dismiss}.`,
+    );
+  });
+}
+
+function emptiedPartitions({ emptied = [] }: ReplicaComparison, brokers: readonly PlacedInstance[]): readonly Finding[] {
+  return emptied.map((replica) => {
+    const { topic, host, to } = replica;
+    const base = brokers.find(({ instance }) => instance.host.name === host)?.layout.service.base ?? '';
+    const restore = conditional(changes('fams-ops restore DIR --topics', topic, '--as', `${topic}-restored`));
+    const dismiss = conditional(on(host, changes('rm', `${base}/run/kafka.removed`)));
+    return warn(
+      partitionName(replica),
+      to,
+      `somebody has deleted its directory, so it has lost the records before offset ${String(to)}, and has begun again at 0`,
+      remedy`To get them back, use an earlier backup, as in ${restore}. To accept the loss, run ${dismiss}.`,
     );
   });
 }

@@ -22,7 +22,7 @@ const IMPLIED: Readonly<Partial<Record<ImpactKind, readonly ImpactKind[]>>> = {
   'clients-unknown': ['clients-unchecked', 'unreachable-from-here'],
   'connect-down': ['connector-failed', 'connector-behind', 'connector-unknown'],
   'standby-incomplete': ['standby-behind', 'standby-unknown'],
-  'hot-list-stale': ['hot-list-unknown'],
+  'hot-list-stale': ['hot-list-unknown', 'hot-list-input'],
 };
 
 export function impactOf(reports: readonly CheckReport[], observation: Observation): Impact {

@@ -99,6 +99,7 @@ export const WORKLOAD_WORDINGS: Readonly<Record<WorkloadImpactKind, Wording>> = 
   'application-absent': minor(applications('is not launched', 'are not launched')),
   'application-unstable': minor(applications('is not running steadily', 'are not running steadily')),
   'service-stopped': minor((targets) => are(components(targets), `stopped on ${hosts(targets)}`)),
+  'hot-list-input': minor(() => 'the hot list gets no new views'),
   'connector-behind': minor(connectors('is not keeping up', 'are not keeping up')),
   'connector-skips': minor(connectors('skips records', 'skip records')),
   'standby-behind': minor((targets) => `the standby lags behind${inTopics(targets)}`),

@@ -15,6 +15,9 @@ import { listSegments, readBrokerListing, type BrokerListing, type Hosts, type R
 
 type Partition = PartitionId & PartitionState;
 
+/** The brokers of one `start` begin within this time. */
+const AT_ONCE_MS = 30_000;
+
 /** A replica whose files begin after those of an in-sync peer. Replicas roll and expire their segments independently, so that is common. */
 export interface LateStart extends IncompleteReplica {
   readonly to: number;
@@ -78,6 +81,7 @@ export async function compareReplicas(
     incomplete: withIntactSources([...offline, ...incomplete, ...gaps.incomplete], metadata),
     shorter,
     irrecoverable: irrecoverableAmong(read.listings, metadata),
+    emptied: emptiedAmong(read.listings, metadata),
     unread: new Map([...gaps.unread, ...withoutReadablePeer(read, metadata), ...unread, ...failed]),
   };
 }
@@ -222,6 +226,19 @@ export function irrecoverableAmong(listings: readonly BrokerListing[], metadata:
       if (from === undefined || lost.some((offset) => isOnDisk(offset, replicas))) return [];
       return [{ topic: partition.topic, partition: partition.partition, broker, host, dir, from, to: null, sources: [] }];
     });
+  });
+}
+
+/** A repair deletes the directory of one replica, which is then copied again. So only a removal from all brokers at once counts. */
+export function emptiedAmong(listings: readonly BrokerListing[], metadata: ClusterMetadata): readonly IncompleteReplica[] {
+  return activePartitions(metadata).flatMap((state) => {
+    const removals = replicasOf(state, listings).flatMap(({ recreated, broker, host, dir }) =>
+      recreated === undefined ? [] : [{ broker, host, dir, ...recreated }],
+    );
+    const times = removals.map(({ atMs }) => atMs);
+    if (removals.length < state.replicas.length || Math.max(...times) - Math.min(...times) > AT_ONCE_MS) return [];
+    const { topic, partition } = state;
+    return removals.slice(0, 1).map(({ broker, host, dir, to }) => ({ topic, partition, broker, host, dir, from: 0, to, sources: [] }));
   });
 }
 

@@ -10,6 +10,7 @@ import { loadRemoteScript } from '../../../../src/hosts/session/scripts.js';
 import {
   cutReplicas,
   incompleteAmong,
+  emptiedAmong,
   irrecoverableAmong,
   unexplainedLateStarts,
   withIntactSources,
@@ -132,6 +133,14 @@ describe('a segment that was marked as lost', () => {
     const [late, open] = [listingOf(1, 200), listingOf(2, 200, `deleted /data/t-0/${segmentName(100)}\n`)];
     expect(brokersOf(late, listingOf(2, 0, lost(100)))).toEqual([0, 2]);
     expect([brokersOf(late), brokersOf(late, listingOf(2, 0)), brokersOf(late, open)]).toEqual([[], [], []]);
+  });
+
+  it('has emptied its partition only if all replicas were removed at once', () => {
+    const endsOf = (...seconds: readonly number[]): readonly (number | null)[] => {
+      const listings = BROKERS.map((id) => listingOf(id, 0, id < seconds.length ? `recreated t-0 150 ${String(seconds[id])}\n` : ''));
+      return emptiedAmong(listings, metadataWith({})).map(({ to }) => to);
+    };
+    expect([endsOf(10, 12, 11), endsOf(10, 12), endsOf(10, 200, 400)]).toEqual([[150], [], []]);
   });
 
   it('is not copied again from a leader that has lost records too', async () => {

@@ -17,6 +17,7 @@ export const calculatorSnapshot = check({
   of: HOT_LIST_JOB,
   dependsOn: [SPARK_MASTER, SPARK_WORKER, HOT_LIST_JOB],
   transient: true,
+  impact: { warn: 'hot-list-stale' },
   limits: { warnSeconds: 60 },
   explain:
     'The calculator commits its totals and offsets as one snapshot after a batch with new records: after every such batch if there ' +

@@ -17,6 +17,8 @@ export const producerSends = check({
   of: PRODUCER_JOB,
   dependsOn: [PRODUCER_JOB],
   transient: true,
+  // Only the findings about its state have a word as their value.
+  impact: ({ status, value }) => (status === 'warn' && typeof value === 'string' ? 'hot-list-input' : null),
   limits: LIMITS,
   explain:
     'Checks that the producer is running, has reported its state within silentSeconds, and has had every record acknowledged by all ' +
