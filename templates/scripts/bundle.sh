@@ -6,7 +6,7 @@
 # the script is killed at any point, a DIR that fams-ops unpacked therefore has a record, and counts as intact only if it is complete and
 # has its digest file. The manifest next to the record lists every file that DIR has or is about to have. If DIR contains any other file, it
 # is left unchanged.
-# requires: installing
+# requires: placing listing ownership installing
 home=$1
 dir=$2
 top=$3

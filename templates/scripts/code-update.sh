@@ -1,7 +1,7 @@
 # code-update.sh HOME DIR RECORD DIGEST_FILE DIGEST ARCHIVE: brings the code of an application in DIR to DIGEST. Runs after code-inspect.sh.
 # ARCHIVE has the new files in update/files, and the paths to delete in update/stale. A file is replaced and never rewritten, because the
 # running version has a hard link to it. While DIR changes, it has no digest file, so that no start uses it. The records are as in bundle.sh.
-# requires: installing
+# requires: placing listing ownership installing
 export LC_ALL=C
 home=$1 dir=$2 digest_file=$4 digest=$5 archive=$6 top=update
 record_for "$3" "$dir"

@@ -1,6 +1,5 @@
 # Shared by the scripts that install software. They set $home, $dir, $top, $record, $digest, $digest_file, $archive and $tree.
 # shellcheck disable=SC2154
-# requires: placing listing ownership
 
 # put FILE TEXT: writes FILE atomically.
 put() {

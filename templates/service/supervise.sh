@@ -82,6 +82,7 @@ demote_incomplete() {
 note_removed_replicas() {
   [ "$component" != kafka ] || needs dir | while IFS= read -r data_dir; do
     flushed=$data_dir/recovery-point-offset-checkpoint
+    # shellcheck disable=SC2094 # it is only read
     while read -r topic partition offset; do
       [ "${offset:-0}" != 0 ] && [ ! -d "$data_dir/$topic-$partition" ] || continue
       # shellcheck disable=SC3013 # dash, bash and busybox all know -nt

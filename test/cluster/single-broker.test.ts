@@ -31,7 +31,10 @@ describeCluster('a single broker', { hosts: 1 }, ({ bed, fams, faults, kcat }) =
   });
 
   it('warns of a partition whose directory was deleted while it was stopped, until the loss is accepted', async () => {
-    await kcat.produceKeyed(TOPIC, Array.from({ length: 30 }, (_, i) => `${i}:page1|1|0.5|1`));
+    await kcat.produceKeyed(
+      TOPIC,
+      Array.from({ length: 30 }, (_, i) => `${i}:page1|1|0.5|1`),
+    );
     await fams.run('stop', 'kafka', '--yes', '--allow', 'downtime');
     await faults.run(1, ['rm', '-r', `/home/fams/kafka-logs/${TOPIC}-0`]);
     await fams.run('start');

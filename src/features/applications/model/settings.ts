@@ -57,7 +57,7 @@ export interface Application {
   /** As declared. With shared storage, the application runs elsewhere while this host is lost; the hosts' roles say where. */
   readonly host: HostName;
   /** Set if it has several instances. `host` is then the first. */
-  readonly hosts?: readonly HostName[];
+  readonly hosts?: readonly HostName[] | undefined;
   readonly ready?: { readonly port: number; readonly path?: string | undefined };
   /** The command that runs once for each new version. */
   readonly before?: readonly string[];

@@ -70,16 +70,12 @@ function readInstalled(name: string, host: Host, cluster: Cluster, facts: FactsB
   const settings = readProperties(`${textOf(`${conf}.properties`)}\n${textOf(version)}`);
   const declared = findApplication(cluster, component);
   const kind = KINDS.find((one) => STORED_KINDS[one] === settings.get('kind'));
-  const { hosts: _hosts, ...known } = declared ?? {
-    ...UNKNOWN_SETTINGS,
-    hosts: [],
-    deployedAccess: { name, read: [], write: [], groups: [], transactions: [] },
-  };
   return {
     application: {
-      ...known,
+      ...(declared ?? { ...UNKNOWN_SETTINGS, deployedAccess: { name, read: [], write: [], groups: [], transactions: [] } }),
       name,
       host: host.name,
+      hosts: undefined,
       program: { ...(declared?.program ?? UNKNOWN_PROGRAM), kind: kind ?? declared?.program.kind ?? 'command' },
       restart: settings.get('restart') === 'always' ? 'always' : 'on-failure',
       everyMs: settings.has('everyMs') ? Number(settings.get('everyMs')) : null,

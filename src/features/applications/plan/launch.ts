@@ -15,8 +15,8 @@ import { deployedApplicationsOf, type DeployedApplication } from './deployed.js'
 import { fallbackKindsOf } from './launcher-files.js';
 import { localCheckpointWarnings, planCheckpointMove, renameWarnings, unfencedCopyNotes, writtenFileWarnings } from './moves.js';
 import { planSecrets, type Environment } from './secrets.js';
-import { isOfSeveralHosts, planInstanceAssignment, planRemovedInstances } from './instances.js';
-import { planRollout } from './rollout.js';
+import { isOfSeveralHosts, planInstanceAssignment, planRemovedInstances, type RemovedInstances } from './instances.js';
+import { planRollout, type Rollout } from './rollout.js';
 import { lastInstanceRisk } from '../model/risks.js';
 import { groupBy } from '../../../util/collections.js';
 import { planFailoverCount, planRequests } from './requests.js';
@@ -47,8 +47,7 @@ export function planApplications(
   only?: readonly string[],
   limit: readonly string[] = [],
 ): ApplicationsPlan {
-  const isNamed = (component: string): boolean => only?.includes(component) !== false;
-  const resolved = filterComponents(whole, isNamed);
+  const resolved = filterComponents(whole, (component) => only?.includes(component) !== false);
   const { cluster } = resolved;
   const all = deployedApplicationsOf(resolved, facts);
   const reachable = all.filter(({ host }) => host !== undefined).map((one) => ({ deployed: one, secrets: planSecrets(one, cluster, env) }));
@@ -64,55 +63,13 @@ export function planApplications(
   const rollouts = [...groupBy(reachable, ({ deployed }) => deployed.application).values()].map((own) =>
     planRollout(own, { facts, isInLimit, limitsRetries }),
   );
-  const isOfInstances = ({ component }: Action): boolean =>
-    all.some((one) => one.placed.instance.component === component && !isSingle(one));
-  const stops = orphanedServices(resolved, facts)
-    .filter(({ component }) => isApplication(component))
-    .map((orphan) => stopOrphanAction(orphan, cluster, true));
-  const uninstalls = planUninstalls(resolved, facts).filter(({ component }) => isNamed(component));
-  const { fences, grants } = planAssignments(resolved, facts, assignments, single, only);
-  const stages: readonly Stage[] = [
-    stageOf(
-      'retire:applications',
-      'Stop the applications that were moved or removed',
-      stops.filter((one) => !isOfInstances(one)),
-    ),
-    // A stamp precedes the new assignment, because the old assignment may be the only record that a checkpoint has existed.
-    stageOf('prepare-applications', 'Prepare the applications', [
-      ...instances.flatMap((deployed) => planFailoverCount(deployed, cluster, facts)),
-      ...plans.flatMap(({ move, requests }) => [...requests.actions, ...move.actions]),
-      ...rollouts.flatMap(({ retries }) => retries),
-    ]),
-    stageOf('assign-applications', 'Assign the applications to their hosts', fences),
-    stageOf('application-users', assignments.kind === 'acls' ? 'Apply the ACLs of the applications' : 'Assign the new instances', [
-      ...grants,
-      ...several.flatMap((one) => planInstanceAssignment(one, cluster, assignments)),
-    ]),
-    stageOf('uninstall-applications', 'Uninstall the applications that were moved or removed', [
-      ...plans.flatMap(({ requests }) => requests.discards),
-      ...uninstalls.filter((one) => !isOfInstances(one)),
-    ]),
-    {
-      ...stageOf(
-        'start-applications',
-        'Start the applications',
-        rollouts.flatMap(({ actions }) => actions),
-      ),
-      isIndependent: true,
-      after: rollouts.flatMap(({ gates }) => gates),
-      reverts: rollouts.flatMap(({ reverts }) => reverts),
-    },
-    stageOf('retire-instances', 'Remove the instances that the inventory no longer has', [
-      ...stops.filter(isOfInstances).map((stop) => withLastInstanceRisk(stop, several, isInLimit)),
-      // The assignment goes last, because it is what tells a removed instance from a move.
-      ...uninstalls.filter(isOfInstances),
-      ...removals.flatMap((one) => one.fences),
-    ]),
-  ];
+  const scope = { resolved, facts, assignments, only, isInLimit };
+  const withInstances = all.filter((one) => !isSingle(one)).map(({ placed }) => placed.instance.component);
+  const secretRefusals = reachable.flatMap(({ secrets }) => secrets.refusals);
   return {
     pins: rollouts.flatMap(({ pins }) => pins),
     secrets: reachable.flatMap(({ secrets }) => secrets.actions),
-    stages: stages.filter(({ actions }) => actions.length > 0),
+    stages: stagesOf({ single, several, withInstances, plans, removals, rollouts }, scope).filter(({ actions }) => actions.length > 0),
     notes:
       applicationsOf(cluster).length > 0 && deployedApplicationsOf(whole, facts).length === 0
         ? [STANDBY_NOTE]
@@ -129,14 +86,73 @@ export function planApplications(
     ],
     refusals: [
       ...plans.flatMap(({ move }) => move.refusals),
-      ...[
-        ...groupBy(
-          reachable.flatMap(({ secrets }) => secrets.refusals),
-          ({ message }) => message,
-        ).values(),
-      ].map(([first]) => first),
+      ...[...groupBy(secretRefusals, ({ message }) => message).values()].map(([first]) => first),
     ],
   };
+}
+
+interface PlannedParts {
+  /** The reachable instances of the applications with one host, and of those with several. */
+  readonly single: readonly DeployedApplication[];
+  readonly several: readonly DeployedApplication[];
+  /** The components of the latter, also if no instance can be reached. */
+  readonly withInstances: readonly string[];
+  readonly plans: readonly ReturnType<typeof planSingleInstance>[];
+  readonly removals: readonly RemovedInstances[];
+  readonly rollouts: readonly Rollout[];
+}
+
+interface LaunchScope {
+  readonly resolved: ResolvedCluster;
+  readonly facts: FactsByHost;
+  readonly assignments: Assignments;
+  readonly only: readonly string[] | undefined;
+  readonly isInLimit: (host: string) => boolean;
+}
+
+function stagesOf(
+  { single, several, withInstances, plans, removals, rollouts }: PlannedParts,
+  { resolved, facts, assignments, only, isInLimit }: LaunchScope,
+): readonly Stage[] {
+  const { cluster } = resolved;
+  const isOfInstances = ({ component }: Action): boolean => withInstances.includes(component);
+  const isOfSingle = (action: Action): boolean => !isOfInstances(action);
+  const stops = orphanedServices(resolved, facts)
+    .filter(({ component }) => isApplication(component))
+    .map((orphan) => stopOrphanAction(orphan, cluster, true));
+  const uninstalls = planUninstalls(resolved, facts).filter(({ component }) => only?.includes(component) !== false);
+  const { fences, grants } = planAssignments(resolved, facts, assignments, single, only);
+  const starts = rollouts.flatMap(({ actions }) => actions);
+  return [
+    stageOf('retire:applications', 'Stop the applications that were moved or removed', stops.filter(isOfSingle)),
+    // A stamp precedes the new assignment, because the old assignment may be the only record that a checkpoint has existed.
+    stageOf('prepare-applications', 'Prepare the applications', [
+      ...[...single, ...several].flatMap((deployed) => planFailoverCount(deployed, cluster, facts)),
+      ...plans.flatMap(({ move, requests }) => [...requests.actions, ...move.actions]),
+      ...rollouts.flatMap(({ retries }) => retries),
+    ]),
+    stageOf('assign-applications', 'Assign the applications to their hosts', fences),
+    stageOf('application-users', assignments.kind === 'acls' ? 'Apply the ACLs of the applications' : 'Assign the new instances', [
+      ...grants,
+      ...several.flatMap((one) => planInstanceAssignment(one, cluster, assignments)),
+    ]),
+    stageOf('uninstall-applications', 'Uninstall the applications that were moved or removed', [
+      ...plans.flatMap(({ requests }) => requests.discards),
+      ...uninstalls.filter(isOfSingle),
+    ]),
+    {
+      ...stageOf('start-applications', 'Start the applications', starts),
+      isIndependent: true,
+      after: rollouts.flatMap(({ gates }) => gates),
+      reverts: rollouts.flatMap(({ reverts }) => reverts),
+    },
+    stageOf('retire-instances', 'Remove the instances that the inventory no longer has', [
+      ...stops.filter(isOfInstances).map((stop) => withLastInstanceRisk(stop, several, isInLimit)),
+      // The assignment goes last, because it is what tells a removed instance from a move.
+      ...uninstalls.filter(isOfInstances),
+      ...removals.flatMap((one) => one.fences),
+    ]),
+  ];
 }
 
 /** The stop follows the start of the remaining instances, so only --limit or an unreachable host can leave none of them ready. */
