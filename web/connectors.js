@@ -17,7 +17,6 @@ export function connectorsTable(container, words, format, rerender) {
   const head = element('tr', '');
   const body = element('tbody', '');
   container.append(element('thead', '', head), body);
-  const count = (/** @type {number | undefined} */ value) => (value === undefined ? '–' : format.number(value));
   /** @type {Table<ConnectorView>} */
   const table = new Table(body, {
     make: (name) => {
@@ -27,7 +26,12 @@ export function connectorsTable(container, words, format, rerender) {
     },
     fill: (row, { status, running, tasks, records, lag, dropped, deadLettered, workers, message }) => {
       markRow(row, status, words.word[status]);
-      const texts = [`${running}/${tasks}`, count(records), count(lag), count(dropped), count(deadLettered), workers.join(', '), message];
+      const texts = [
+        `${running}/${tasks}`,
+        ...[records, lag, dropped, deadLettered].map((value) => format.count(value)),
+        workers.join(', '),
+        message,
+      ];
       for (const [i, text] of texts.entries()) setText(cellOf(row, i + 1), text);
     },
     weight: byStatus,

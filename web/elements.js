@@ -27,7 +27,7 @@ export function element(tag, className, ...content) {
 
 /**
  * @param {string} href
- * @param {string} text
+ * @param {string | Node} text
  */
 export function link(href, text) {
   const node = element('a', '', text);

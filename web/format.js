@@ -28,6 +28,11 @@ export class Format {
     return value.toLocaleString(this.#language, { minimumFractionDigits: digits, maximumFractionDigits: digits });
   }
 
+  /** @param {number | null | undefined} value a dash if it is unknown */
+  count(value) {
+    return typeof value === 'number' ? this.number(value) : '–';
+  }
+
   /**
    * Formats with a sign, except for values that round to zero.
    * @param {number} value
@@ -64,6 +69,14 @@ export class Format {
     const power = Math.min(SIZES.length - 1, Math.max(0, Math.floor(Math.log10(Math.max(1, bytes)) / 3)));
     const value = bytes / 1000 ** power;
     return this.#unit(value, SIZES[power] ?? 'byte', value < 10 && power > 0 ? 1 : 0);
+  }
+
+  /**
+   * For a narrow column, in which the word for bytes does not fit.
+   * @param {number} bytes
+   */
+  shortBytes(bytes) {
+    return bytes < 1000 ? this.#unit(Math.ceil(bytes / 1000), 'kilobyte') : this.bytes(bytes);
   }
 
   /**

@@ -1,4 +1,5 @@
 // Table of consumer groups and their lag.
+import { hashOf } from './address.js';
 import { element, setText } from './elements.js';
 import { byStatus, cellOf, labelCells, markRow, rowOf, addSortableHeaders, Table } from './table.js';
 
@@ -26,7 +27,7 @@ export class Groups {
     table.append(element('thead', '', head), body);
     this.#table = new Table(body, {
       make: (name) => {
-        const row = labelCells(rowOf(name, '', ['number', 'number', 'number wide', 'wide']), head);
+        const row = labelCells(rowOf(name, '', ['number', 'number', 'number wide', 'wide'], hashOf('groups', name)), head);
         cellOf(row, 4).lang = 'en';
         return row;
       },
@@ -65,14 +66,19 @@ export class Groups {
    * @param {HTMLTableRowElement} row
    * @param {GroupView} group
    */
-  #fill(row, { status, message, members, lag, atLeast, behindMs }) {
-    markRow(row, status, this.#words.word[status]);
-    const texts = [
-      behindMs === undefined ? '–' : behindMs === 0 ? '0' : this.#format.span(behindMs),
-      lag === undefined ? '–' : `${atLeast === true ? '≥ ' : ''}${this.#format.number(lag)}`,
-      members === undefined ? '–' : String(members),
-      message,
-    ];
-    for (const [i, text] of texts.entries()) setText(cellOf(row, i + 1), text);
+  #fill(row, group) {
+    markRow(row, group.status, this.#words.word[group.status]);
+    const { behind, lag, members } = groupTexts(group, this.#format);
+    for (const [i, text] of [behind, lag, members, group.message].entries()) setText(cellOf(row, i + 1), text);
   }
 }
+
+/**
+ * @param {GroupView} group
+ * @param {Format} format
+ */
+export const groupTexts = ({ members, lag, atLeast, behindMs }, format) => ({
+  behind: behindMs === undefined ? '–' : behindMs === 0 ? '0' : format.span(behindMs),
+  lag: `${atLeast === true && lag !== undefined ? '≥ ' : ''}${format.count(lag)}`,
+  members: format.count(members),
+});

@@ -17,6 +17,7 @@ export class Hosts {
   #table;
   /** @type {readonly string[]} */
   #components = [];
+  #hasApplications = false;
   #current = true;
 
   /**
@@ -31,7 +32,7 @@ export class Hosts {
     const body = element('tbody', '');
     table.append(element('thead', '', this.#head), body);
     this.#table = new Table(body, {
-      make: (name) => rowOf(name, 'host', [...this.#components.map(() => 'service'), 'disk']),
+      make: (name) => rowOf(name, 'host', [...this.#components.map(() => 'service'), ...(this.#hasApplications ? ['count'] : []), 'disk']),
       fill: (row, host) => {
         this.#fill(row, host);
       },
@@ -46,9 +47,10 @@ export class Hosts {
    */
   show({ components, rows }, maxRows, current) {
     this.#current = current;
-    if (components.join() !== this.#components.join()) {
-      this.#components = components;
-      const titles = [this.#words.host, ...components, this.#words.disk];
+    const hasApplications = Object.values(rows).some(({ applications }) => applications > 0);
+    if (components.join() !== this.#components.join() || hasApplications !== this.#hasApplications) {
+      [this.#components, this.#hasApplications] = [components, hasApplications];
+      const titles = [this.#words.host, ...components, ...(hasApplications ? [this.#words.applications] : []), this.#words.disk];
       this.#head.replaceChildren(
         ...titles.map((title) => {
           const head = element('th', '', title);
@@ -65,7 +67,7 @@ export class Hosts {
    * @param {HTMLTableRowElement} row
    * @param {HostView} host
    */
-  #fill(row, { status, services, disks, fullAt }) {
+  #fill(row, { status, services, applications, disks, fullAt }) {
     row.dataset['status'] = status;
     for (const [i, component] of this.#components.entries()) {
       const cell = cellOf(row, i + 1);
@@ -89,7 +91,12 @@ export class Hosts {
         ...(service.version === undefined ? [] : [' ', element('span', 'version', service.version)]),
       );
     }
-    const disk = cellOf(row, this.#components.length + 1);
+    if (this.#hasApplications) {
+      const count = cellOf(row, this.#components.length + 1);
+      count.dataset['label'] = this.#words.applications;
+      setText(count, applications === 0 ? '' : String(applications));
+    }
+    const disk = cellOf(row, row.cells.length - 1);
     disk.dataset['label'] = this.#words.disk;
     const used = Object.values(disks).map(({ bytes, freeBytes }) => 1 - freeBytes / Math.max(1, bytes));
     const full = fullAt === undefined ? '' : `, ${this.#words.full(this.#format.date(fullAt))}`;

@@ -8,7 +8,7 @@ import { alignSeries, spreadLabels } from './points.js';
 /** @import { TimeSeriesByName } from '../src/views/web/events.js' */
 
 const HEIGHT = 220;
-/** Width of the series labels on the right, in px. */
+/** Minimum width of the series labels on the right, in px. */
 const LABEL_WIDTH = 120;
 /** Allowed tick intervals in seconds. Whole minutes only, because the axis shows no seconds. */
 const TICKS = [1, 2, 5, 10, 15, 30, 60, 120, 360, 720].map((minutes) => 60 * minutes);
@@ -23,6 +23,7 @@ export class Lines {
   #plot = null;
   /** @type {readonly string[]} */
   #names = [];
+  #labelOf = (/** @type {string} */ name) => name;
   #caption = element('figcaption', 'faint');
   #canvas = element('div', 'canvas');
   #rows = element('tbody', '');
@@ -56,9 +57,11 @@ export class Lines {
   /**
    * @param {TimeSeriesByName} lines
    * @param {readonly string[]} wanted names of the series to draw, at most one per colour
+   * @param {(name: string) => string} [labelOf]
    * @returns {ReadonlyMap<string, number>} the colour index of each series
    */
-  show(lines, wanted) {
+  show(lines, wanted, labelOf = this.#labelOf) {
+    this.#labelOf = labelOf;
     const names = wanted.slice(0, COLOURS).filter((name) => Object.keys(lines[name] ?? {}).length > 0);
     const colours = this.#palette.assign(names);
     const data = alignSeries(names.map((name) => lines[name] ?? {}));
@@ -80,7 +83,7 @@ export class Lines {
   #row(name, values) {
     const known = Array.from(values).filter((value) => typeof value === 'number');
     const numbers = known.length === 0 ? [] : [known.at(-1) ?? 0, Math.min(...known), Math.max(...known)];
-    const head = element('th', 'name', element('bdi', '', name));
+    const head = element('th', 'name', element('bdi', '', this.#labelOf(name)));
     head.scope = 'row';
     return element('tr', '', head, ...numbers.map((value) => element('td', 'number', this.#format.number(value, 1))));
   }
@@ -101,7 +104,7 @@ export class Lines {
     const options = {
       width: this.#canvas.clientWidth,
       height: HEIGHT,
-      padding: [8, LABEL_WIDTH, 0, 0],
+      padding: [8, ({ width }) => Math.max(LABEL_WIDTH, Math.round(width / 5)), 0, 0],
       legend: { show: false },
       cursor: { show: false },
       scales: { y: { range: (_, least, most) => [Math.min(0, least), most > 0 ? most * 1.05 : 1] } },
@@ -116,7 +119,11 @@ export class Lines {
       hooks: {
         draw: [
           (plot) => {
-            drawLabels(plot, names, strokeOf, font);
+            drawLabels(
+              plot,
+              names.map((name) => ({ text: this.#labelOf(name), colour: strokeOf(name) })),
+              font,
+            );
           },
         ],
       },
@@ -138,16 +145,15 @@ function isolatedPoints({ data }, series) {
 /**
  * Draws the name of each series at the end of its line.
  * @param {uPlot} plot
- * @param {readonly string[]} names
- * @param {(name: string) => string} strokeOf
+ * @param {readonly { text: string, colour: string }[]} labels
  * @param {string} font
  */
-function drawLabels(plot, names, strokeOf, font) {
+function drawLabels(plot, labels, font) {
   const { ctx, bbox, data } = plot;
   const ratio = window.devicePixelRatio;
-  const ends = names.flatMap((name, i) => {
+  const ends = labels.flatMap((label, i) => {
     const value = Array.from(data[i + 1] ?? []).findLast((one) => typeof one === 'number');
-    return value === undefined ? [] : [{ name, y: plot.valToPos(value, 'y', true) }];
+    return value === undefined ? [] : [{ ...label, y: plot.valToPos(value, 'y', true) }];
   });
   const places = spreadLabels(
     ends.map(({ y }) => y),
@@ -159,9 +165,13 @@ function drawLabels(plot, names, strokeOf, font) {
   ctx.font = font.replace('12px', `600 ${12 * ratio}px`);
   ctx.textAlign = 'left';
   ctx.textBaseline = 'middle';
-  for (const [i, { name, y }] of ends.entries()) {
-    ctx.fillStyle = strokeOf(name);
-    ctx.fillText(truncateToWidth(ctx, name, (LABEL_WIDTH - 10) * ratio), bbox.left + bbox.width + 8 * ratio, places[i] ?? y);
+  for (const [i, { text, colour, y }] of ends.entries()) {
+    ctx.fillStyle = colour;
+    ctx.fillText(
+      truncateToWidth(ctx, text, ctx.canvas.width - bbox.left - bbox.width - 10 * ratio),
+      bbox.left + bbox.width + 8 * ratio,
+      places[i] ?? y,
+    );
   }
   ctx.restore();
 }
@@ -173,7 +183,8 @@ function drawLabels(plot, names, strokeOf, font) {
  */
 function truncateToWidth(ctx, name, width) {
   if (ctx.measureText(name).width <= width) return name;
-  let length = Math.min(name.length, 40);
-  while (length > 1 && ctx.measureText(`${name.slice(0, length)}…`).width > width) length--;
-  return `${name.slice(0, length)}…`;
+  // A cut within a character would break an emoji or a joined letter.
+  const characters = [...new Intl.Segmenter().segment(name)].slice(0, 60).map(({ segment }) => segment);
+  while (characters.length > 1 && ctx.measureText(`${characters.join('')}…`).width > width) characters.pop();
+  return `${characters.join('')}…`;
 }

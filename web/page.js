@@ -1,13 +1,15 @@
 // Dashboard entry point: renders the state from the event stream and marks it as stale over time.
 import { hashOf, LANGUAGES, languageOf, parseHash, searchWith } from './address.js';
 import { serverTime } from './clock.js';
-import { applicationsTable } from './applications.js';
+import { Applications } from './applications.js';
 import { connectorsTable } from './connectors.js';
+import { Details } from './details.js';
 import { byId, element, link, setText } from './elements.js';
 import { Format } from './format.js';
 import { Groups } from './groups.js';
 import { Hosts } from './hosts.js';
 import { Hot } from './hot.js';
+import { showInventory } from './inventory.js';
 import { Lines } from './lines.js';
 import { applyMergePatch } from './merge.js';
 import { showMirror } from './mirror.js';
@@ -17,7 +19,7 @@ import { Timeline } from './timeline.js';
 import { Topics } from './topics.js';
 import { wordsOf } from './words.js';
 
-/** @import { DashboardSectionData, DashboardState, TimeSeriesByName, DisplayStatus } from '../src/views/web/events.js' */
+/** @import { DashboardMeta, DashboardSectionData, DashboardState, TimeSeriesByName, DisplayStatus } from '../src/views/web/events.js' */
 
 /** Rows per section in the overview. */
 const OVERVIEW_ROWS = 5;
@@ -34,9 +36,10 @@ const topics = new Topics(byId('topics-table'), words, format, show);
 const writeRateChart = new Lines(byId('topics-chart'), { title: words.written, words, format });
 const groups = new Groups(byId('groups-table'), words, format, show);
 const connectors = connectorsTable(byId('connectors-table'), words, format, show);
-const applications = applicationsTable(byId('applications-table'), words, format, show);
+const applications = new Applications(byId('applications-table'), words, format, show);
 const timeline = new Timeline(words, format);
 const hot = new Hot(words, format);
+const details = new Details(words, format);
 
 let connected = false;
 /** @type {DashboardState | null} */
@@ -55,39 +58,58 @@ function show() {
   const { about, hot: seenHot, hotLines = {} } = shown;
   const now = serverTime();
   const { section, name } = currentRoute();
-  document.body.dataset['section'] = section;
+  const opened = (section === 'topics' || section === 'groups') && name !== '' ? /** @type {const} */ ({ section, name }) : null;
+  showFrame(about, section, opened !== null);
+  showInventory(shown.inventory, now, words, format);
   document.body.dataset['away'] = String(!connected);
   const clock = { connected, at: now, staleMs: about.stateStaleMs };
-  state.show(shown.state ?? {}, clock);
+  state.show(shown.state ?? {}, clock, { section, name }, shown.inventory?.loadedAt ?? 0);
   showMirror(shown.mirror ?? {}, clock, words, format);
   const current = isCurrent(shown.state?.at, clock) && shown.state?.failure === undefined;
+  document.body.dataset['stale'] = String(shown.state?.seen !== undefined && !current);
   const failures = new Set([shown.state?.failure]);
   const maxRows = (/** @type {string} */ part) => (section === part ? Infinity : OVERVIEW_ROWS);
+  part('applications', shown.applications, failures, ({ rows }) => applications.show(rows, current));
   part('hosts', shown.hosts?.seen === undefined ? {} : { seen: shown.hosts.seen }, failures, (seen) =>
     hiddenRows(hosts.show(seen, maxRows('hosts'), current), current),
   );
   part('topics', shown.topics, failures, ({ rows }, read) => showFolded('topics', topics, rows, current && read));
   showWriteRates(shown.topicLines ?? {}, section);
-  part('groups', shown.groups, failures, ({ rows }, read) => showFolded('groups', groups, rows, current && read));
-  const noGroups = shown.groups?.seen !== undefined && Object.keys(shown.groups.seen.rows).length === 0;
-  if (noGroups) setText(byId('groups-more'), words.noGroups);
+  part('groups', shown.groups, failures, ({ rows, missing }, read) => {
+    const note = showFolded('groups', groups, rows, current && read);
+    return Object.keys(rows).length + missing.length === 0 ? words.noGroups : [note, ...missing].filter((text) => text !== '').join(' · ');
+  });
+  if (opened !== null) details.show(shown, opened, current, show);
   part('connectors', shown.connectors, failures, ({ rows }, read) =>
     hiddenRows(connectors.show(rows, maxRows('connectors')), current && read),
-  );
-  part('applications', shown.applications, failures, ({ rows }, read) =>
-    hiddenRows(applications.show(rows, maxRows('applications')), current && read),
   );
   part('history', shown.history, failures, (seen) => {
     const left = timeline.show(seen, maxRows('history'), now, section === '');
     return left === 0 ? '' : words.more(left);
   });
-  const hasHot = seenHot?.seen !== undefined || seenHot?.failure !== undefined;
+  const hasHot = seenHot?.at !== undefined || seenHot?.failure !== undefined;
   byId('hot').hidden = !hasHot;
-  if (hasHot) hot.show({ part: seenHot, lines: hotLines, about, now, alone: section === 'hot' }, maxRows('hot'));
+  if (hasHot) hot.show({ part: seenHot, lines: hotLines, now: clock, alone: section === 'hot' }, maxRows('hot'));
   for (const row of document.querySelectorAll('tr[aria-current]')) row.removeAttribute('aria-current');
-  if (name !== '')
+  if (name !== '' && section !== '')
     for (const title of document.querySelectorAll(`#${section} th.name bdi`))
       if (title.textContent === name) title.closest('tr')?.setAttribute('aria-current', 'true');
+}
+
+/**
+ * Shows the cluster's name and the open section.
+ * @param {DashboardMeta} about
+ * @param {string} section
+ * @param {boolean} isRowOpen
+ */
+function showFrame({ cluster, home }, section, isRowOpen) {
+  document.title = `${cluster} · ${home === undefined ? words.title : words.hot}`;
+  setText(byId('cluster'), cluster);
+  document.body.dataset['section'] = section;
+  for (const one of document.querySelectorAll('.part')) one.classList.toggle('open', one.id === (isRowOpen ? 'details' : section));
+  for (const list of document.querySelectorAll('.list')) list.classList.toggle('stacked', section !== '');
+  byId('back').setAttribute('href', hashOf(isRowOpen ? section : 'all'));
+  setText(byId('back'), `‹ ${isRowOpen ? byId(`${section}-title`).textContent : words.all}`);
 }
 
 /**
@@ -183,7 +205,6 @@ for (const [id, text] of Object.entries({
   'hot-today': words.score,
 }))
   setText(byId(id), text);
-setText(byId('back'), `‹ ${words.all}`);
 byId('hot-moved').setAttribute('aria-label', words.places);
 byId('cluster').setAttribute('href', hashOf('all'));
 showSettings();
@@ -191,14 +212,14 @@ show();
 window.addEventListener('hashchange', () => {
   showSettings();
   show();
+  window.scrollTo(0, 0);
+  document.querySelector('tr[aria-current]')?.scrollIntoView({ block: 'nearest' });
 });
 setInterval(show, 1000);
 new Stream(
   {
     hello: (all) => {
       shown = all;
-      document.title = `${all.about.cluster} · ${all.about.home === undefined ? words.title : words.hot}`;
-      setText(byId('cluster'), all.about.cluster);
     },
     change: (patch) => {
       shown = /** @type {DashboardState} */ (applyMergePatch(shown, patch));

@@ -3,6 +3,7 @@ import { hashOf } from './address.js';
 import { commandBox, commandText } from './command.js';
 import { byId, element, link, setText, statusIcon } from './elements.js';
 
+/** @import { Place } from './address.js' */
 /** @import { Format } from './format.js' */
 /** @import { Words } from './words.js' */
 /** @import { DashboardSectionData, FindingGroupView, FindingView, HealthView } from '../src/views/web/events.js' */
@@ -21,11 +22,15 @@ import { byId, element, link, setText, statusIcon } from './elements.js';
  */
 export const isCurrent = (at, now) => now.connected && now.at - (at ?? now.at) <= now.staleMs;
 
+/** Further faults are folded away, so that the sections below stay in reach. */
+const OPEN_FAULTS = 3;
+
 export class State {
   #words;
   #format;
   /** @type {HealthView | undefined} */
   #listed;
+  #route = '';
   /**
    * Keyed by content, so that unchanged items are reused and stay expanded.
    * @type {Map<string, HTMLElement>}
@@ -44,22 +49,26 @@ export class State {
   /**
    * @param {DashboardSectionData<HealthView>} part
    * @param {Now} now
+   * @param {Place} route
+   * @param {number} loadedAt of the inventory. The findings and remedies for an earlier version may be wrong, and are not shown
    */
-  show({ seen, at, failure }, now) {
+  show({ seen: last, at, failure }, now, route, loadedAt) {
+    const isOutdated = at !== undefined && at < loadedAt;
+    const seen = isOutdated ? undefined : last;
     const ageMs = Math.max(0, now.at - (at ?? now.at));
-    const isFresh = seen !== undefined && isCurrent(at, now);
+    const isFresh = seen !== undefined && isCurrent(at, now) && failure === undefined;
     const status = isFresh ? seen.status : 'unknown';
     const box = byId('state');
-    if (box.dataset['status'] !== status) {
+    if (box.dataset['status'] !== status || !byId('state-sign').hasChildNodes()) {
       box.dataset['status'] = status;
       byId('state-sign').replaceChildren(statusIcon(status, this.#words.word[status]));
     }
     box.dataset['old'] = String(seen !== undefined && !isFresh);
-    setText(byId('sentence'), this.#sentence(seen, isFresh, ageMs));
+    setText(byId('sentence'), isOutdated ? this.#words.edited : this.#sentence(seen, isFresh, ageMs));
     setText(byId('state-failure'), failure ?? '');
-    if (seen === this.#listed) return;
-    this.#listed = seen;
-    this.#list(seen, now.at);
+    if (seen === this.#listed && hashOf(route.section, route.name) === this.#route) return;
+    [this.#listed, this.#route] = [seen, hashOf(route.section, route.name)];
+    this.#list(seen, now.at, route);
   }
 
   /**
@@ -76,8 +85,9 @@ export class State {
   /**
    * @param {HealthView | undefined} state
    * @param {number} now
+   * @param {Place} route a section lists only the faults of its rows
    */
-  #list(state, now) {
+  #list(state, now, { section, name }) {
     const before = this.#items;
     this.#items = new Map(
       [...(state?.faults ?? []), ...(state?.notes ?? [])].map((fault) => {
@@ -87,9 +97,17 @@ export class State {
     );
     /** @param {FindingGroupView} fault */
     const itemOf = (fault) => this.#items.get(JSON.stringify(fault)) ?? '';
-    const faults = (state?.faults ?? []).map(itemOf);
-    const more = state === undefined || state.more === 0 ? [] : [element('li', 'faint', this.#words.otherFaults(state.more))];
-    byId('faults').replaceChildren(...faults, ...more);
+    const isHere = (/** @type {FindingView} */ { place }) => place?.section === section && (name === '' || place.name === name);
+    const all = state?.faults ?? [];
+    const faults = all.filter(({ findings }) => section === '' || findings.some(isHere)).map(itemOf);
+    const omitted = state?.more ?? 0;
+    const more = omitted === 0 || section !== '' ? [] : [element('li', 'faint', this.#words.otherFaults(omitted))];
+    byId('faults').replaceChildren(...faults.slice(0, OPEN_FAULTS));
+    byId('other-faults').hidden = faults.length <= OPEN_FAULTS;
+    setText(byId('other-faults-title'), this.#words.moreFaults(faults.length - OPEN_FAULTS + (section === '' ? omitted : 0)));
+    byId('other-faults-list').replaceChildren(...faults.slice(OPEN_FAULTS), ...more);
+    const elsewhere = section === '' ? 0 : all.length + omitted - faults.length;
+    setText(byId('faults-elsewhere'), elsewhere === 0 ? '' : this.#words.faultsElsewhere(elsewhere));
     const notes = state?.notes ?? [];
     byId('notes').hidden = notes.length === 0;
     setText(byId('notes-title'), this.#words.notes(notes.length));

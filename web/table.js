@@ -1,5 +1,5 @@
 // Table that updates its values in place and keeps the row order stable.
-import { element, statusIcon } from './elements.js';
+import { element, link, statusIcon } from './elements.js';
 
 /**
  * @template T
@@ -107,11 +107,12 @@ export function cellOf(row, at) {
  * @param {string} name
  * @param {string} className
  * @param {readonly string[]} cells class names of the cells after the name
+ * @param {string} [href] where the name leads
  */
-export function rowOf(name, className, cells) {
+export function rowOf(name, className, cells, href) {
   const title = element('bdi', '', name);
   title.title = name;
-  const head = element('th', 'name', title);
+  const head = element('th', 'name', href === undefined ? title : link(href, title));
   head.scope = 'row';
   return element('tr', className, head, ...cells.map((cell) => element('td', cell)));
 }
@@ -154,3 +155,20 @@ export function addSortableHeaders(head, columns, sort, label) {
     head.append(cell);
   }
 }
+
+/**
+ * Builds a table that is replaced whole when its values change.
+ * @param {readonly (readonly [title: string, className: string])[]} columns
+ * @param {readonly (readonly (string | Node)[])[]} rows
+ */
+export function plainTable(columns, rows) {
+  const titles = columns.map(([title, className]) => Object.assign(element('th', className, title), { scope: 'col' }));
+  const body = rows.map((cells) => element('tr', '', ...cells.map((cell, i) => element('td', columns[i]?.[1] ?? '', cell))));
+  return element('table', '', element('thead', '', element('tr', '', ...titles)), element('tbody', '', ...body));
+}
+
+/**
+ * @param {string} title
+ * @param {...Node} content
+ */
+export const titledPart = (title, ...content) => element('section', '', element('h3', '', title), ...content);

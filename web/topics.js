@@ -1,4 +1,5 @@
 // Table of topics: write rate, size and replication status.
+import { hashOf } from './address.js';
 import { element, setText } from './elements.js';
 import { byStatus, cellOf, labelCells, markRow, rowOf, addSortableHeaders, Table } from './table.js';
 
@@ -28,7 +29,11 @@ export class Topics {
     const body = element('tbody', '');
     table.append(element('thead', '', head), body);
     this.#table = new Table(body, {
-      make: (name) => labelCells(rowOf(name, '', ['number', 'number wide', 'number', 'number wide', 'number wide', 'number wide']), head),
+      make: (name) =>
+        labelCells(
+          rowOf(name, '', ['number', 'number wide', 'number', 'number wide', 'number wide', 'number wide'], hashOf('topics', name)),
+          head,
+        ),
       fill: (row, topic) => {
         this.#fill(row, topic);
       },
@@ -66,18 +71,24 @@ export class Topics {
    * @param {HTMLTableRowElement} row
    * @param {TopicView} topic
    */
-  #fill(row, { status, partitions, copies, perSecond, records, bytes, growth, atLeast }) {
-    markRow(row, status, this.#words.word[status]);
-    const prefix = atLeast === true ? '≥ ' : '';
-    const format = this.#format;
-    const texts = [
-      perSecond === undefined ? '–' : format.rate(perSecond),
-      records === undefined ? '–' : `${prefix}${format.number(records)}`,
-      bytes === undefined ? '–' : `${prefix}${format.bytes(bytes)}`,
-      growth === undefined ? '–' : growth === 0 ? '0' : `${growth < 0 ? '−' : '+'}${format.bytes(Math.abs(growth))}`,
-      String(partitions),
-      String(copies),
-    ];
-    for (const [i, text] of texts.entries()) setText(cellOf(row, i + 1), text);
+  #fill(row, topic) {
+    markRow(row, topic.status, this.#words.word[topic.status]);
+    const { perSecond, records, bytes, growth, partitions, copies } = topicTexts(topic, this.#format);
+    for (const [i, text] of [perSecond, records, bytes, growth, partitions, copies].entries()) setText(cellOf(row, i + 1), text);
   }
 }
+
+const BOUNDS = { 'at least': '≥ ', 'at most': '≤ ', exact: '' };
+
+/**
+ * @param {TopicView} topic
+ * @param {Format} format
+ */
+export const topicTexts = ({ partitions, copies, perSecond, records, recordsBound, bytes, bytesBound, growth }, format) => ({
+  perSecond: perSecond === undefined ? '–' : format.rate(perSecond),
+  records: BOUNDS[recordsBound ?? 'exact'] + format.count(records),
+  bytes: bytes === undefined ? '–' : BOUNDS[bytesBound ?? 'exact'] + format.bytes(bytes),
+  growth: growth === undefined ? '–' : growth === 0 ? '0' : `${growth < 0 ? '−' : '+'}${format.bytes(Math.abs(growth))}`,
+  partitions: String(partitions),
+  copies: String(copies),
+});

@@ -1,15 +1,10 @@
 // Dashboard translations. Findings, commands and names are not translated.
+import { pluralize } from './plural.js';
+import { german } from './words-de.js';
 import { chinese } from './words-zh.js';
 
 /** @import { Language } from './address.js' */
 /** @import { DisplayStatus } from '../src/views/web/events.js' */
-
-/**
- * @param {number} number
- * @param {string} one
- * @param {string} many
- */
-const pluralize = (number, one, many) => `${number} ${number === 1 ? one : many}`;
 
 const english = {
   title: 'Cluster',
@@ -58,6 +53,11 @@ const english = {
     stopped: 'stopped',
     failed: 'failed',
     absent: 'not installed',
+    crashing: 'crashing',
+    unready: 'unready',
+    held: 'held',
+    waiting: 'waiting',
+    finished: 'finished',
     unknown: 'unknown',
   },
   /** @type {(number: number) => string} */
@@ -92,6 +92,44 @@ const english = {
   members: 'Consumers',
   finding: 'Status',
   order: 'Sort by',
+  edited: 'The inventory has changed. Checking the cluster…',
+  invalidInventory: 'The inventory is invalid.',
+  /** @type {(time: string) => string} */
+  lastValid: (time) => `The dashboard keeps its last valid version, loaded at ${time}.`,
+  /** @type {(number: number) => string} */
+  moreFaults: (number) => pluralize(number, 'more problem', 'more problems'),
+  /** @type {(number: number) => string} */
+  faultsElsewhere: (number) => `${pluralize(number, 'problem', 'problems')} in the overview`,
+  /** @type {(number: number, flagged: number) => string} */
+  tally: (number, flagged) => (flagged === 0 ? String(number) : `${flagged} of ${number} with problems`),
+  instanceState: 'State',
+  resources: { cpu: 'CPU', memoryBytes: 'Memory', diskBytes: 'Disk' },
+  gone: { topics: 'There is no such topic.', groups: 'There is no such consumer group.' },
+  /** @type {(number: number) => string} */
+  defaults: (number) => pluralize(number, 'config with its default value', 'configs with their default values'),
+  /** @type {(age: string) => string} */
+  unreadList: (age) => `The last list that could be read is ${age} old.`,
+  /** @type {(number: number) => string} */
+  leftOut: (number) => `${pluralize(number, 'page', 'pages')} left out`,
+  retention: 'Retention',
+  partition: 'Partition',
+  leader: 'Leader',
+  firstOffset: 'Start offset',
+  endOffset: 'End offset',
+  none: 'none',
+  underReplicated: 'under-replicated',
+  configs: 'Configs',
+  config: 'Config',
+  value: 'Value',
+  source: 'Source',
+  kafkaDefault: 'default',
+  totalLag: 'Lag (all topics)',
+  committed: 'Committed',
+  lag: 'Lag',
+  member: 'Consumer',
+  clientId: 'Client ID',
+  reason: 'Reason',
+  emptyList: 'The public list is empty.',
   history: 'History',
   outside: 'external',
   hot: 'Hot list',
@@ -111,7 +149,7 @@ const english = {
   staleList: (age) =>
     `This list is ${age} old: the calculator has stopped or is falling behind. Run "fams-ops launch" to start any stopped jobs.`,
   /** @type {(records: string) => string} */
-  records: (records) => `${records} records today`,
+  records: (records) => `${records} ${records === '1' ? 'record' : 'records'} today`,
   /** @type {(number: string) => string} */
   malformed: (number) => `${number} malformed`,
   /** @type {(number: string) => string} */
@@ -130,104 +168,6 @@ const english = {
 };
 
 /** @typedef {typeof english} Words */
-
-/** @type {Words} */
-const german = {
-  title: 'Cluster',
-  connecting: 'Verbindung wird aufgebaut',
-  live: 'live',
-  ago: (age) => `vor ${age}`,
-  cut: 'Keine Verbindung zu fams-ops. Die Daten unten sind veraltet.',
-  state: (status, headline) =>
-    status === 'ok'
-      ? 'Der Cluster läuft fehlerfrei.'
-      : `${{ warn: 'Der Cluster ist beeinträchtigt', crit: 'Der Cluster ist gestört', unknown: 'Der Zustand des Clusters ist unbekannt' }[status]}: ${headline}`,
-  first: 'Cluster wird geprüft …',
-  old: (age) => `Der Zustand des Clusters ist unbekannt: Die letzte Prüfung liegt ${age} zurück.`,
-  word: { ok: 'OK', warn: 'Warnung', crit: 'kritisch', unknown: 'unbekannt' },
-  since: (time) => `seit ${time}`,
-  copy: 'Kopieren',
-  copied: 'Kopiert',
-  selected: 'Strg+C drücken',
-  follows: (number) => pluralize(number, 'weiterer Befund mit derselben Lösung', 'weitere Befunde mit derselben Lösung'),
-  otherFaults: (number) => `und ${pluralize(number, 'weiteres Problem', 'weitere Probleme')}; siehe „fams-ops verify“`,
-  notes: (number) => pluralize(number, 'Hinweis', 'Hinweise'),
-  role: { primary: (peer) => `Primärcluster, mit dem Standby ${peer}.`, standby: (peer) => `Standby von ${peer}.` },
-  standbyLag: (records, isOne, span) => `Lag des Standby: ${records} ${isOne ? 'Datensatz' : 'Datensätze'}, ${span}`,
-  standbyLagUnknown: 'Lag des Standby: unbekannt',
-  internal: {
-    topics: (number) => `${pluralize(number, 'internes Topic', 'interne Topics')} ausgeblendet`,
-    groups: (number) => `${pluralize(number, 'interne Gruppe', 'interne Gruppen')} ausgeblendet`,
-  },
-  hosts: 'Hosts',
-  host: 'Host',
-  disk: 'Speicher belegt',
-  full: (day) => `voll am ${day}`,
-  services: {
-    running: 'läuft',
-    starting: 'startet',
-    stopped: 'gestoppt',
-    failed: 'ausgefallen',
-    absent: 'nicht installiert',
-    unknown: 'unbekannt',
-  },
-  fine: (number) => `und ${number} weitere ohne Probleme`,
-  flagged: (number, flagged) => `und ${number} weitere, davon ${flagged} mit Problemen`,
-  sameFailure: 'Wegen des oben genannten Fehlers nicht aktualisiert.',
-  topics: 'Topics',
-  topic: 'Topic',
-  perSecond: 'Datensätze/s',
-  written: 'Geschriebene Datensätze pro Sekunde',
-  recordsHeld: 'Datensätze',
-  size: 'Größe',
-  growth: 'Wachstum/h',
-  partitions: 'Partitionen',
-  copies: 'Replikate',
-  applications: 'Anwendungen',
-  application: 'Anwendung',
-  recordsPerSecond: 'Datensätze/s',
-  batchSeconds: 'Batch (s)',
-  connectors: 'Konnektoren',
-  connector: 'Konnektor',
-  tasks: 'Tasks',
-  workers: 'Worker',
-  skipped: 'Übersprungen',
-  deadLettered: 'Dead Letters',
-  groups: 'Consumer-Gruppen',
-  group: 'Gruppe',
-  noGroups: 'Keine Consumer-Gruppe hat Offsets committet.',
-  behind: 'Lag (Zeit)',
-  waiting: 'Lag (Datensätze)',
-  members: 'Consumer',
-  finding: 'Status',
-  order: 'Sortieren nach',
-  history: 'Verlauf',
-  outside: 'extern',
-  hot: 'Hitliste',
-  page: 'Seite',
-  gain: (span) => `Letzte ${span}`,
-  score: 'Punkte',
-  views: (count) => `${count} ${count === '1' ? 'Aufruf' : 'Aufrufe'}`,
-  visitors: (count) => `${count} Besucher`,
-  fresh: 'neu',
-  places: 'Rangänderung in der letzten Minute',
-  noPages: 'Heute noch keine Seitenaufrufe.',
-  noList: 'Es wurde noch keine Liste veröffentlicht. „fams-ops launch“ startet die Jobs.',
-  staleList: (age) =>
-    `Diese Liste ist ${age} alt: Der Calculator ist gestoppt oder im Rückstand. „fams-ops launch“ startet gestoppte Jobs.`,
-  records: (records) => `${records} Datensätze heute`,
-  malformed: (number) => `${number} fehlerhaft`,
-  foreign: (number) => `${number} unbekannte Datensätze ignoriert`,
-  popularity: 'Beliebtheit, Zuwachs pro Minute',
-  all: 'Übersicht',
-  more: (number) => `und ${number} weitere`,
-  table: 'Als Tabelle anzeigen',
-  now: 'Aktuell',
-  lowest: 'Tiefstwert',
-  highest: 'Höchstwert',
-  noPoints: 'Noch keine Daten.',
-  zone: (zone) => `Zeitzone: ${zone}`,
-};
 
 /** @type {Record<Language, Words>} */
 const TRANSLATIONS = { en: english, de: german, zh: chinese };

@@ -31,9 +31,11 @@ export function runDashboard(flow: FlowOptions, output: DashboardOutput): Promis
     if (json) printResult(JSON.stringify(jsonResultEnvelope({ command, cluster: about.cluster }, true, { url })));
     else if (!quiet) printResult(`${TITLES[command]}: ${url}  (Ctrl-C to exit)`);
     if (output.open) openBrowser(url, flow.env, printNote);
-    const reportFailure = failureReporter(quiet);
+    const [reportFailure, reportInventory] = [failureReporter(quiet), failureReporter(quiet)];
     const publish = (overview: DashboardOverview): void => {
       reportFailure(hot ? overview.hot.failure : overview.look.failure);
+      const invalid = overview.inventory.seen?.error ?? null;
+      reportInventory(invalid && `warning: ${invalid.message} The dashboard keeps the last valid version.`);
       dashboard.publish(overview);
     };
     return { ...dashboard, publish };

@@ -9,7 +9,7 @@ const DEFAULT_ADDRESS = '127.0.0.1:8090';
 export default class Web extends BaseCommand<typeof Web, WebResult> {
   static override summary = 'Serve a live dashboard of the cluster';
   static override description =
-    'Shows cluster health with suggested fixes, followed by hosts, topics, consumer groups, the hot list and the history. Runs the same checks as "fams-ops verify --fast" and makes no changes. The hosts are polled only while someone is viewing the dashboard, and more viewers add no load. Runs until Ctrl-C.';
+    'Shows cluster health with suggested fixes, followed by applications, hosts, topics, consumer groups, the hot list and the history. Runs the same checks as "fams-ops verify --fast", follows edits of the inventory and makes no changes. The hosts are polled only while someone is viewing the dashboard, and more viewers add no load. Runs until Ctrl-C.';
   static override examples = [
     example('', `Serve the dashboard at http://${DEFAULT_ADDRESS}/`),
     example('--open', 'Also open it in the browser'),

@@ -5,7 +5,7 @@ import type { HostName } from '../model/cluster.js';
 import { CONSOLE_GROUP_PATTERN } from '../model/queries/consumer-lag.js';
 import type { TransactionSummary } from '../model/queries/transactions.js';
 import { findEarlierLagSnapshot, saveLagSnapshot, readLagSnapshots } from './groups/lag-snapshots.js';
-import { summarizeGroup, type GroupSummary } from './groups/summary.js';
+import { summarizeGroup, type GroupSummary, type ObservedGroup } from './groups/summary.js';
 import { readGroupsWithTiming } from './groups/read.js';
 import { withProgressMessage } from '../run/phase.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
@@ -47,19 +47,14 @@ export const groups = (options: GroupsOptions): Promise<Outcome<GroupsResult>> =
   withKafkaAdmin(options, async (context) => {
     const { cluster, metadata } = context;
     const topic = options.topic === null ? null : requireTopic(options.topic, metadata).name;
-    const {
-      groups: read,
-      missing,
-      timing,
-    } = await withProgressMessage(options.sink, 'Querying the brokers', () => readGroupsWithTiming(context, options.env));
-    const earlierPolls = readLagSnapshots(cluster.name, options.env);
-    const consoleGroups = read.filter(({ name }) => CONSOLE_GROUP_PATTERN.test(name));
-    const appGroups = read.filter(({ name }) => !CONSOLE_GROUP_PATTERN.test(name));
-    const summaries = appGroups
-      .filter(({ partitions, stalls = [] }) => topic === null || [...partitions, ...stalls].some((place) => place.topic === topic))
-      .map((group) => summarizeGroup(group, { ...timing, earlier: findEarlierLagSnapshot(earlierPolls, group.name, timing.now) }));
-    await saveLagSnapshot(cluster.name, options.env, earlierPolls, appGroups, timing);
-    const groupPartitions = appGroups.flatMap(({ partitions }) => partitions).filter((place) => topic === null || place.topic === topic);
+    const read = await withProgressMessage(options.sink, 'Querying the brokers', () => readGroupsWithTiming(context, options.env));
+    const { missing, timing } = read;
+    const judged = await judgeGroups(read, cluster.name, options.env);
+    const consoleGroups = read.groups.filter(({ name }) => CONSOLE_GROUP_PATTERN.test(name));
+    const summaries = judged
+      .filter(({ group: { partitions, stalls = [] } }) => topic === null || [...partitions, ...stalls].some((one) => one.topic === topic))
+      .map(({ summary }) => summary);
+    const groupPartitions = judged.flatMap(({ group }) => group.partitions).filter((place) => topic === null || place.topic === topic);
     const reading = consoleGroups.filter(({ members }) => members !== null && members.length > 0).length;
     const sampledSince = timing.samples?.since ?? null;
     const result = {
@@ -75,9 +70,24 @@ export const groups = (options: GroupsOptions): Promise<Outcome<GroupsResult>> =
     return { cluster: cluster.name, ok: complete, exitCode: complete ? 0 : 3, result };
   });
 
-const calculatorsOf = ({ cluster, resolved, facts }: KafkaAdminContext): readonly CalculatorLag[] =>
+/** Leaves out the groups of console consumers. Saves the lag, so that the next reading can tell whether it grows. */
+export async function judgeGroups(
+  { groups: all, timing }: Awaited<ReturnType<typeof readGroupsWithTiming>>,
+  cluster: string,
+  env: NodeJS.ProcessEnv,
+): Promise<readonly { readonly group: ObservedGroup; readonly summary: GroupSummary }[]> {
+  const snapshots = readLagSnapshots(cluster, env);
+  const listed = all.filter(({ name }) => !CONSOLE_GROUP_PATTERN.test(name));
+  await saveLagSnapshot(cluster, env, snapshots, listed, timing);
+  return listed.map((group) => ({
+    group,
+    summary: summarizeGroup(group, { ...timing, earlier: findEarlierLagSnapshot(snapshots, group.name, timing.now) }),
+  }));
+}
+
+export const calculatorsOf = ({ resolved, facts }: Pick<KafkaAdminContext, 'resolved' | 'facts'>): readonly CalculatorLag[] =>
   activeCalculators(resolved.placed, facts).map(({ host, state }) => ({
     host: host.host,
-    topic: cluster.streaming.calculator.topic,
+    topic: resolved.cluster.streaming.calculator.topic,
     lag: totalCalculatorLag(state),
   }));

@@ -1,17 +1,17 @@
 // topics: lists the topics with their record counts and disk usage. Read-only.
 import { withTopicDefaults } from '../model/queries/topic-settings.js';
-import { readOffsetSamples } from '../kafka/live.js';
 import { AppError } from '../errors/app-error.js';
 import type { HostName } from '../model/cluster.js';
 import { withProgressMessage } from '../run/phase.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { SKIP_UNREACHABLE } from '../run/connections.js';
 import { readKnownTopics } from '../run/disk-incident.js';
-import { readBrokerConfigs, requireClusterMetadata } from '../run/kafka-context.js';
+import { requireClusterMetadata } from '../run/kafka-context.js';
 import type { ClusterObservation } from '../run/observe.js';
 import { withCommandRun, type Run } from '../run/run.js';
 import { summarizeTopicsOnDisk } from './topics/from-disks.js';
 import { forecastFullDisks, topicGrowthBytesPerHour } from './topics/growth.js';
+import { readTopicData, type TopicData } from './topics/read.js';
 import { readReplicaSizes } from './topics/sizes.js';
 import {
   summarizeBrokerStorage,
@@ -73,23 +73,21 @@ async function listFromBrokers(
   { cluster, connections, options, dependencies }: Run,
 ): Promise<Outcome<TopicsResult>> {
   const { resolved, facts } = observation;
-  const observed = requireClusterMetadata(observation);
+  const metadata = requireClusterMetadata(observation);
   const live = { ...connections.live, signal: options.signal };
-  const admin = dependencies.createAdmin(resolved, live, undefined, observed);
-  const partitions = observed.topics.flatMap((topic) => topic.partitions.map(({ partition }) => ({ topic: topic.name, partition })));
-  const [first, end, sizes, samples, configs] = await withProgressMessage(options.sink, 'Querying the brokers', () =>
-    Promise.all([
-      admin.listOffsets(partitions, 'first'),
-      admin.listOffsets(partitions, 'end'),
-      readReplicaSizes(resolved, live),
-      readOffsetSamples(resolved, live, '2 days'),
-      readBrokerConfigs(admin, resolved, facts),
-    ]),
-  );
-  const metadata = withTopicDefaults(observed, configs);
+  const kafka = { resolved, facts, metadata, live, admin: dependencies.createAdmin(resolved, live, undefined, metadata) };
+  const data = await withProgressMessage(options.sink, 'Querying the brokers', () => readTopicData(kafka));
+  const result = listTopics(data, kafka);
+  const complete = areTopicSummariesComplete(result.topics);
+  return { cluster: cluster.name, ok: complete, exitCode: complete ? 0 : 3, result };
+}
+
+export function listTopics(data: TopicData, { resolved, facts }: Pick<ClusterObservation, 'resolved' | 'facts'>): TopicsResult {
+  const { sizes, samples } = data;
+  const metadata = withTopicDefaults(data.metadata, data.configs);
   const growth = new Map(metadata.topics.map((topic) => [topic.name, topicGrowthBytesPerHour(topic, samples)]));
-  const result = {
-    topics: summarizeTopics({ metadata, first, end, sizes }).map((topic) => ({ ...topic, growth: growth.get(topic.name) ?? null })),
+  return {
+    topics: summarizeTopics({ ...data, metadata }).map((topic) => ({ ...topic, growth: growth.get(topic.name) ?? null })),
     hosts: summarizeBrokerStorage(resolved, facts, sizes),
     disks: forecastFullDisks(sizes, { resolved, facts, metadata, samples }).map(({ host, mount, freeBytes, fullAt, period }) => ({
       host,
@@ -99,6 +97,4 @@ async function listFromBrokers(
       since: period === null ? null : new Date(period.from).toISOString(),
     })),
   };
-  const complete = areTopicSummariesComplete(result.topics);
-  return { cluster: cluster.name, ok: complete, exitCode: complete ? 0 : 3, result };
 }

@@ -1,14 +1,15 @@
 // Registry of what the features add to the output of other commands. See "Add a feature" in docs/development/extending.md.
-import { toApplicationsSection } from '../features/applications/views/dashboard.js';
+import { applicationRowOfFinding, toApplicationsSection } from '../features/applications/views/dashboard.js';
 import { applicationMetricFamilies } from '../features/applications/views/metrics.js';
 import { applicationStatusLines } from '../features/applications/views/status.js';
 import type { VerifyOutcome } from '../flows/verify.js';
+import type { CheckReport } from '../model/check.js';
 import type { MetricFamily } from '../views/exposition.js';
 import { connectorRowOfFinding, toConnectorsSection } from '../features/connect/views/dashboard.js';
 import { connectMetricFamilies } from '../features/connect/views/metrics.js';
 import type { DashboardOverview } from '../flows/web/overview.js';
 import { formatMirrorSummary, toMirrorSection } from '../features/mirror/views/summary.js';
-import type { DashboardState } from '../views/web/events.js';
+import type { DashboardState, FindingView } from '../views/web/events.js';
 import { memoizeLast } from '../views/web/sections.js';
 import type { FeatureStatus } from './flows.js';
 
@@ -33,4 +34,5 @@ export function createFeatureSections(): (overview: DashboardOverview) => Omit<D
 }
 
 /** The row in a feature's dashboard table that a finding refers to. */
-export const featureRowOfFinding = connectorRowOfFinding;
+export const featureRowOfFinding = (report: CheckReport): NonNullable<FindingView['place']> | null =>
+  connectorRowOfFinding(report) ?? applicationRowOfFinding(report);

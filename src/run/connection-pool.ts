@@ -1,7 +1,8 @@
 // Connection pool for commands that run until Ctrl-C. It keeps one connection per host and reopens lost ones.
+import { isDeepStrictEqual } from 'node:util';
 import { AppError } from '../errors/app-error.js';
 import type { LoginCache } from '../hosts/open-sessions.js';
-import type { Cluster, HostName } from '../model/cluster.js';
+import type { Cluster, Host, HostName } from '../model/cluster.js';
 import type { Prompter } from '../model/prompter.js';
 import { connectToCluster, type HostConnections } from './connections.js';
 import type { FlowOptions } from './options.js';
@@ -16,7 +17,7 @@ const RECONNECT_TIMEOUT_MS = 3000;
 const REFUSED_PAUSE_MS = 30_000;
 
 export class SshConnectionPool {
-  private readonly cluster: Cluster;
+  private cluster: Cluster;
   private readonly options: FlowOptions;
   private readonly secrets: SecretCache;
   private readonly byHost = new Map<HostName, HostConnections>();
@@ -39,6 +40,20 @@ export class SshConnectionPool {
       this.lastAttemptAt = performance.now();
     });
     return this.pendingAttempt;
+  }
+
+  /** Continues with an edited inventory. Keeps the connection of each host that is reached as before, and the typed secrets. */
+  async follow(cluster: Cluster): Promise<void> {
+    while (this.pendingAttempt !== null) await this.pendingAttempt;
+    const routeOf = ({ name, address, connection, ssh }: Host): object => ({ name, address, connection, ssh });
+    for (const host of this.cluster.hosts) {
+      if (cluster.hosts.some((other) => isDeepStrictEqual(routeOf(host), routeOf(other)))) continue;
+      this.byHost.get(host.name)?.sessions.get(host.name)?.close();
+      this.byHost.delete(host.name);
+      this.pausedUntil.delete(host.name);
+    }
+    this.cluster = cluster;
+    if (cluster.hosts.some(({ name }) => !this.byHost.has(name))) await this.ensureConnected();
   }
 
   /**
@@ -97,7 +112,7 @@ export class SshConnectionPool {
       return session === undefined ? performance.now() >= (this.pausedUntil.get(name) ?? 0) : session.lost !== undefined;
     });
     if (disconnected.length === 0) return;
-    const isFirst = this.byHost.size === 0;
+    const isFirst = this.lastAttemptAt === -Infinity;
     const questions = isFirst ? this.secrets.prompting : this.secrets.replaying;
     const timing = { keepaliveMs: KEEPALIVE_MS, ...(!isFirst && { connectMs: RECONNECT_TIMEOUT_MS }) };
     for (const { name } of disconnected) this.byHost.get(name)?.sessions.get(name)?.close();

@@ -34,7 +34,7 @@ export function inventoryReminder({ todo, causes }: AppError, inventory: string 
   return [`  note: Commands for this cluster need -i ${quoteShellArg(inventory)}.`];
 }
 
-const problemLine = ({ file, line, column, path, message, hint }: InventoryProblem): string =>
+export const problemLine = ({ file, line, column, path, message, hint }: InventoryProblem): string =>
   [`${file}:${line}:${column}`, path, message, hint].filter(Boolean).join('  ');
 
 function locationText({ where }: AppError): string {

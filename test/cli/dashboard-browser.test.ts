@@ -4,45 +4,22 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { changes, ops, remedy } from '../../src/model/checks/remedy.js';
 import type { MirrorSummary } from '../../src/features/mirror/flows/summary.js';
 import { HotListHistory } from '../../src/features/streaming/flows/hot/trend.js';
-import { EMPTY_DASHBOARD_SECTION, type DashboardOverview } from '../../src/flows/web/overview.js';
+import { EMPTY_DASHBOARD_OVERVIEW, EMPTY_DASHBOARD_SECTION, type DashboardOverview } from '../../src/flows/web/overview.js';
 import { openDashboard, type RunningDashboard } from '../../src/views/web/dashboard.js';
-import { browse, findInPath, type Browsing } from '../support/clients/browser.js';
+import { browse, findInPath, LOW_CONTRAST_SCRIPT, type Browsing } from '../support/clients/browser.js';
 import { report } from '../unit/views/verify-outcomes.js';
 import { BEGIN, listAt } from '../unit/views/web/hot-lists.js';
-import { groupNamed, healthOverview, topicNamed } from '../unit/views/web/overviews.js';
+import { groupNamed, groupsOverview, healthOverview, topicNamed } from '../unit/views/web/overviews.js';
 
 const chromium = findInPath('chromium');
 const MARKUP = '<img src=x onerror=alert(1)><b>page</b>';
 const START = remedy`Start it with ${ops.start('kafka', 'n2')}.`;
 
-/** Browser script that lists every text with a contrast ratio below 4.5:1. */
-const LOW_CONTRAST_SCRIPT = `(() => {
-  const rgb = (text) => (text.match(/[\\d.]+/g) ?? []).map(Number);
-  const light = ([r, g, b]) => {
-    const [x, y, z] = [r, g, b].map((one) => (one / 255 <= 0.04045 ? one / 255 / 12.92 : ((one / 255 + 0.055) / 1.055) ** 2.4));
-    return 0.2126 * x + 0.7152 * y + 0.0722 * z;
-  };
-  const behind = (at) => {
-    for (let one = at; one !== null; one = one.parentElement) {
-      const colour = rgb(getComputedStyle(one).backgroundColor);
-      if (colour.length === 3 || colour[3] > 0) return colour;
-    }
-    return [255, 255, 255];
-  };
-  return [...document.querySelectorAll('body *')].flatMap((one) => {
-    const text = [...one.childNodes].filter((node) => node.nodeType === 3).map((node) => node.data.trim()).join('');
-    if (text === '' || one.getClientRects().length === 0) return [];
-    const [a, b] = [light(rgb(getComputedStyle(one).color)), light(behind(one))];
-    const contrast = (Math.max(a, b) + 0.05) / (Math.min(a, b) + 0.05);
-    return contrast < 4.5 ? [text + ' ' + contrast.toFixed(2)] : [];
-  });
-})()`;
-
 describe('the dashboard in a browser', () => {
   let dashboard: RunningDashboard;
   let browsing: Browsing;
   beforeAll(async () => {
-    const about = { cluster: 'fams', zone: 'UTC', verdictStaleMs: 90_000, hotStaleMs: Date.now() - BEGIN + 600_000 };
+    const about = { cluster: 'fams', verdictStaleMs: 90_000 };
     dashboard = await openDashboard(about, { host: '127.0.0.1', port: 0, usagePrefix: 'fams-ops web' }, { inventory: null, home: null });
     browsing = await browse(dashboard.url, chromium ?? '');
   });
@@ -53,20 +30,23 @@ describe('the dashboard in a browser', () => {
 
   const history = new HotListHistory();
   for (let second = 0; second < 600; second += 15) history.add(listAt(second, { [MARKUP]: 100 + second, page2: 50 + second / 10 }));
-  const hot = { seen: history.add(listAt(600, { [MARKUP]: 700, page2: 110 })), at: BEGIN, failure: null };
+  const hot = { seen: history.add(listAt(600, { [MARKUP]: 700, page2: 110 })), at: Date.now(), failure: null };
   const line = new Map(Array.from({ length: 20 }, (_, i) => [BEGIN / 1000 + 60 * i, 5 + (i % 3)]));
   const topic = topicNamed('orders', { copiesUnread: 1 });
   const clicks = { ...topic, name: 'clicks', bytes: 2e9, perSecond: 1 };
   const topics = {
-    seen: { topics: [topic, clicks], fullAt: new Map([['n1', Date.now() + 3 * 86_400_000]]), lines: new Map([['orders', line]]) },
+    seen: {
+      topics: [topic, clicks],
+      descriptions: new Map(),
+      fullAt: new Map([['n1', Date.now() + 3 * 86_400_000]]),
+      lines: new Map([['orders', line]]),
+    },
     at: BEGIN,
     failure: null,
   };
   const overviewWith = (reports: Parameters<typeof healthOverview>[0]): DashboardOverview => ({
-    features: EMPTY_DASHBOARD_SECTION,
+    ...EMPTY_DASHBOARD_OVERVIEW,
     topics,
-    groups: EMPTY_DASHBOARD_SECTION,
-    history: EMPTY_DASHBOARD_SECTION,
     hot,
     look: { seen: healthOverview(reports, new Map([['host.service n2/kafka', Date.now() - 60_000]])), at: Date.now(), failure: null },
   });
@@ -155,7 +135,7 @@ describe('the dashboard in a browser', () => {
 
   it('folds away the groups of fams-ops in the overview, and lists them in their section', async () => {
     const { page: tab } = browsing;
-    const groups = { seen: [groupNamed('fams-ops-connect'), groupNamed('shop')], at: Date.now(), failure: null };
+    const groups = { seen: groupsOverview(groupNamed('fams-ops-connect'), groupNamed('shop')), at: Date.now(), failure: null };
     dashboard.publish({ ...overviewWith([ok]), groups });
     await tab.goto(`${dashboard.url}?lang=en#all`);
     await tab.locator('#groups-more', { hasText: '1 internal group not shown' }).waitFor();

@@ -1,6 +1,6 @@
 // The dashboard as served by `hot --web` and `web`, for a cluster with no running services.
 import { once } from 'node:events';
-import { chmodSync, existsSync, readFileSync } from 'node:fs';
+import { chmodSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -46,14 +46,6 @@ async function waitForInitialEvent(url: string, predicate: (initialEvent: string
   });
   return initialEvent;
 }
-
-it('allows for its own poll interval before it calls a hot list stale', async () => {
-  const running = sandbox.start(['web', '127.0.0.1:0', '--json', '-i', 'bare.yaml']);
-  const [url = ''] = /http:[^"]+/.exec(await firstLine(running)) ?? [];
-  const [, staleMs] = /"hotStaleMs":(\d+)/.exec(await waitForInitialEvent(url, (text) => text.includes('hotStaleMs'))) ?? [];
-  // A list may be three batch intervals of 2 s old when it is read, plus 5 s of clock skew. The next poll comes after 10 s.
-  expect(Number(staleMs)).toBe(21_000);
-});
 
 describe('hot --web', () => {
   it('serves the dashboard with findings and errors, and exits with 0 on Ctrl-C', async () => {
@@ -137,6 +129,34 @@ describe('web', () => {
     expect(readFileSync(opened, 'utf8').trim()).toBe(url);
     running.child.kill('SIGINT');
     expect((await running.ended).code).toBe(0);
+  });
+
+  it('follows the inventory, and keeps the last valid version while it is invalid', { tags: ['linux'] }, async () => {
+    const write = (name: string, lastHost: string, more = ''): void => {
+      const text = renderDemoInventory({ name, root: sandbox.dir, addresses: ['127.0.0.1'] });
+      sandbox.write('edited.yaml', text.replace('name: n3', `name: ${lastHost}`) + more);
+    };
+    write('edited', 'n3');
+    const running = sandbox.start(['web', '127.0.0.1:0', '--json', '-i', 'edited.yaml']);
+    const [url = ''] = /http:[^"]+/.exec(await firstLine(running)) ?? [];
+    // The hosts are polled only while there is a viewer.
+    const viewer = await fetch(`${url}events`);
+    const waitFor = (...parts: readonly string[]) => waitForInitialEvent(url, (text) => parts.every((part) => text.includes(part)));
+    await waitFor('"n3":{');
+
+    write('edited', 'n4', 'topcis: []\n');
+    const invalid = await waitFor('"problems":["edited.yaml:', 'topcis');
+    expect([invalid.includes('"n3":{'), invalid.includes('"n4":{')]).toEqual([true, false]);
+
+    write('renamed', 'n4');
+    expect(await waitFor('"cluster":"renamed"', '"n4":{')).not.toMatch(/"problems"|"n3":\{/);
+
+    rmSync(join(sandbox.dir, 'edited.yaml'));
+    await waitFor('Cannot read the inventory: no such file', '"n4":{');
+    await viewer.body?.cancel();
+    running.child.kill('SIGINT');
+    const { code, stderr } = await running.ended;
+    expect([code, stderr]).toEqual([0, expect.stringContaining('The dashboard keeps the last valid version.')]);
   });
 
   it('shows an example for an invalid address', async () => {

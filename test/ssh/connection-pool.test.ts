@@ -6,6 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { afterEach, expect, it } from 'vitest';
 import { SshConnectionPool } from '../../src/run/connection-pool.js';
 import { loadInventory } from '../../src/inventory/load.js';
+import type { Cluster } from '../../src/model/cluster.js';
 import { requireScriptSuccess } from '../../src/hosts/session/scripts.js';
 import { operator, answering, nonInteractive } from '../support/bed/operator.js';
 import { startSshServer, type ServerOptions, type TestServer } from '../support/fakes/ssh-server.js';
@@ -19,7 +20,7 @@ afterEach(async () => {
 async function createPool(
   options: ServerOptions = {},
   questions = nonInteractive,
-): Promise<{ server: TestServer; links: SshConnectionPool }> {
+): Promise<{ server: TestServer; links: SshConnectionPool; cluster: Cluster }> {
   const server = await startSshServer(options);
   const user = operator([server]);
   const inventory = join(user.home, 'fams.yaml');
@@ -35,7 +36,7 @@ async function createPool(
     () => server.stop(),
     () => links.close(),
   );
-  return { server, links };
+  return { server, links, cluster };
 }
 
 const echo = async ({ live }: SshConnectionPool['connections'], word: string): Promise<string> => {
@@ -102,4 +103,14 @@ it('prompts for a passphrase only once', async () => {
   await waitForDisconnect(links);
   await links.ensureConnected();
   expect([await echo(links.connections, 'in'), questions.asked.length]).toEqual(['in', 1]);
+});
+
+it('follows an edited inventory: keeps an unchanged host, replaces a renamed one, and asks nothing again', async () => {
+  const questions = answering('let me in');
+  const { server, links, cluster } = await createPool({ passphrase: 'let me in' }, questions);
+  await links.ensureConnected();
+  await links.follow({ ...cluster, hosts: cluster.hosts.map((host) => ({ ...host, roles: [] })) });
+  expect([await echo(links.connections, 'kept'), server.connections()]).toEqual(['kept', 1]);
+  await links.follow({ ...cluster, hosts: cluster.hosts.map((host) => ({ ...host, name: 'web2' })) });
+  expect([[...links.connections.sessions.keys()], server.connections(), questions.asked.length]).toEqual([['web2'], 2, 1]);
 });

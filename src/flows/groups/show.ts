@@ -12,7 +12,7 @@ import { listOpenTransactions } from '../topics/transactions.js';
 import { findEarlierLagSnapshot, readLagSnapshots } from './lag-snapshots.js';
 import { requireGroup } from './lookup.js';
 import { partitionOwnerLookup } from '../../model/queries/partition-owners.js';
-import { summarizeGroup, type GroupSummary } from './summary.js';
+import { summarizeGroup, type GroupSummary, type ObservedGroup } from './summary.js';
 import { readGroupsWithTiming } from './read.js';
 
 export interface GroupPartitionDetails extends Omit<CommittedPartitionOffset, 'committedAt' | 'lag' | 'metadata'> {
@@ -47,17 +47,24 @@ export const showGroup = (options: GroupShowOptions): Promise<Outcome<GroupDetai
     const context = read.timing;
     const earlier = findEarlierLagSnapshot(readLagSnapshots(kafka.cluster.name, options.env), group.name, context.now);
     const summary = summarizeGroup(group, { ...context, earlier });
-    const ownersOf = partitionOwnerLookup(group.members ?? []);
-    const places = [...group.partitions, ...group.left.map((entry) => ({ ...entry, earliest: null, latest: null }))]
-      .map((entry) => partitionDetails(entry, ownersOf(entry)))
-      .toSorted((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
     const stall = summarizeStalls(group.stalls ?? [], context.now)?.partitions[0];
     const standsAt = summary.state === 'stalled' && stall !== undefined ? await stalledRecord(kafka, stall, options) : null;
     const isComplete = summary.partitionsUnread === 0;
     const transactions = await listOpenTransactions(kafka, group.partitions, options.sink);
-    const result = { ...summary, consumers: group.members ?? [], places, standsAt, transactions };
+    const result = { ...summary, ...describeGroup(group), standsAt, transactions };
     return { cluster: kafka.cluster.name, ok: isComplete, exitCode: isComplete ? 0 : 3, result };
   });
+
+export type GroupDescription = Pick<GroupDetails, 'consumers' | 'places'>;
+
+export function describeGroup({ members, partitions, left }: ObservedGroup): GroupDescription {
+  const consumers = members ?? [];
+  const ownersOf = partitionOwnerLookup(consumers);
+  const places = [...partitions, ...left.map((entry) => ({ ...entry, earliest: null, latest: null }))]
+    .map((entry) => partitionDetails(entry, ownersOf(entry)))
+    .toSorted((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
+  return { consumers, places };
+}
 
 function partitionDetails(entry: GroupPartitionOffsets, [member]: readonly GroupMember[]): GroupPartitionDetails {
   const { topic, partition, owner, owners, committed, committedAt, storage, reason, earliest, latest } = entry;

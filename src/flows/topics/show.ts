@@ -10,9 +10,9 @@ import type { TopicState } from '../../model/observed.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { withProgressMessage } from '../../run/phase.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
-import { readBrokerConfigs, requireTopic, withKafkaAdmin } from '../../run/kafka-context.js';
+import { requireTopic, withKafkaAdmin } from '../../run/kafka-context.js';
 import { findTopicConsumerGroups, type TopicConsumerGroup } from './consumers.js';
-import { readReplicaSizes } from './sizes.js';
+import { readTopicData, type TopicData } from './read.js';
 import {
   replicaSizesOf,
   areTopicSummariesComplete,
@@ -80,32 +80,38 @@ export const showTopic = (options: TopicShowOptions): Promise<Outcome<TopicDetai
   withKafkaAdmin(options, async ({ cluster, resolved, facts, metadata, admin, live }) => {
     const topic = requireTopic(options.topic, metadata);
     const partitions = topic.partitions.map(({ partition }) => ({ topic: topic.name, partition }));
-    const [first, end, sizes, readers, samples, configs] = await withProgressMessage(options.sink, 'Querying brokers', () =>
+    const kafka = { admin, resolved, facts, live, metadata: { ...metadata, topics: [topic] } };
+    const [data, readers] = await withProgressMessage(options.sink, 'Querying brokers', () =>
       Promise.all([
-        admin.listOffsets(partitions, 'first'),
-        admin.listOffsets(partitions, 'end'),
-        readReplicaSizes(resolved, live),
+        readTopicData(kafka, readOffsetSamples(resolved, live, '2 days', { topic: topic.name })),
         findTopicConsumerGroups(topic.name, admin, options.sink),
-        readOffsetSamples(resolved, live, '2 days', { topic: topic.name }),
-        readBrokerConfigs(admin, resolved, facts),
       ]),
     );
-    const defaults = topicDefaults(topic, configs);
-    const summaries = summarizeTopics({ metadata: withTopicDefaults({ ...metadata, topics: [topic] }, configs), first, end, sizes });
+    const { samples, configs } = data;
+    const summaries = summarizeTopics({ ...data, metadata: withTopicDefaults(data.metadata, configs) });
     const [summary] = summaries;
     if (summary === undefined) throw new Error('missing topic summary');
     const complete = areTopicSummariesComplete(summaries);
     const result = {
       ...summary,
-      partitions: partitionsOf(topic, { metadata, first, end, sizes }),
-      settings: settingsOf(topic, cluster, defaults),
-      effectiveConfig: effectiveConfigOf(topic, defaults),
+      ...describeTopic(topic, data, cluster),
       readers,
       perSecond: throughputOf(samples, partitions, samples.until ?? 0),
       transactions: await listOpenTransactions({ admin, facts }, partitions, options.sink),
     };
     return { cluster: cluster.name, ok: complete, exitCode: complete ? 0 : 3, result };
   });
+
+export type TopicDescription = Pick<TopicDetails, 'partitions' | 'settings' | 'effectiveConfig'>;
+
+export function describeTopic(topic: TopicState, data: TopicData, cluster: Pick<Cluster, 'topics'>): TopicDescription {
+  const defaults = topicDefaults(topic, data.configs);
+  return {
+    partitions: partitionsOf(topic, data),
+    settings: settingsOf(topic, cluster, defaults),
+    effectiveConfig: effectiveConfigOf(topic, defaults),
+  };
+}
 
 const partitionsOf = (topic: TopicState, { metadata, first, end, sizes }: PartitionData): readonly TopicPartitionDetails[] =>
   topic.partitions

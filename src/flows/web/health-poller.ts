@@ -1,18 +1,15 @@
-// Polls cluster health more cheaply than a full verify: while nothing changes, each check's result is cached until it expires.
-import { escapeInvisibleChars } from '../../util/text.js';
-import { consumerGroupsSource, metadata } from '../../kafka/live.js';
+// Polls cluster health more cheaply than a full verify: while the cluster is healthy, each check's result is cached until it expires.
+import { metadata } from '../../kafka/live.js';
 import { facts, findingKey } from '../../model/checks/check.js';
 import type { Check, CheckReport } from '../../model/check.js';
 import type { Cluster } from '../../model/cluster.js';
 import type { DiskFacts, FactsByHost, HostFacts } from '../../model/facts.js';
-import type { ConsumerGroup } from '../../model/observed.js';
 import type { PlacedInstance, ResolvedCluster, ObservedCluster } from '../../model/resolved.js';
-import { diffCheckReports } from '../../verify/changes.js';
 import { impactOf } from '../../verify/impact/impact.js';
 import { allChecks, selectChecks } from '../../verify/select-checks.js';
 import { healthVerdictOf } from '../../verify/verdict.js';
 import type { SshConnectionPool } from '../../run/connection-pool.js';
-import { checkCluster, type VerifyOptions } from '../verify.js';
+import { checkCluster, type ClusterHealth, type VerifyOptions } from '../verify.js';
 import type { HostOverview, HealthOverview } from './overview.js';
 import { featureHealthOf } from '../../registry/flows.js';
 
@@ -28,11 +25,11 @@ export class HealthPoller {
   private readonly options: VerifyOptions;
   private readonly checks: readonly Check[];
   private readonly cache = new Map<string, CachedResult>();
-  private last: HealthOverview | null = null;
-  /** State observed by the last poll; null before the first one. */
-  snapshot: ObservedCluster | null = null;
+  private last: HealthOverview | null;
 
-  constructor(cluster: Cluster, pool: SshConnectionPool, options: VerifyOptions) {
+  /** @param last the result for the previous version of the inventory, which knows when each problem began */
+  constructor(cluster: Cluster, pool: SshConnectionPool, options: VerifyOptions, last: HealthOverview | null) {
+    this.last = last;
     this.cluster = cluster;
     this.pool = pool;
     this.options = options;
@@ -40,29 +37,32 @@ export class HealthPoller {
   }
 
   /** Throws the same errors as checkCluster. */
-  async poll(): Promise<HealthOverview> {
-    const at = performance.now();
-    const due = checkIdsDueForRerun(this.checks, this.cache, at);
-    const result = await this.pool.readWithRetry((connections) => checkCluster(this.cluster, connections, { ...this.options, only: due }));
-    for (const id of due) this.cache.set(id, { at, reports: result.verdict.checks.filter((report) => report.id === id) });
-    const now = healthVerdictOf(this.checks.flatMap(({ id }) => this.cache.get(id)?.reports ?? []));
-    const before = this.last?.verdict.checks ?? [];
-    // If one check result changed, other cached results may be outdated too, so run all checks on the next poll.
-    if (diffCheckReports(before, now.checks).length > 0) this.cache.clear();
+  async poll(): Promise<{ readonly health: HealthOverview; readonly observed: ObservedCluster }> {
+    const due = checkIdsDueForRerun(this.checks, this.cache, performance.now());
+    let result = await this.run(due);
+    // Findings explain each other and share remedies, which only a run of all checks works out.
+    if (result.verdict.status !== 'ok' && due.length < this.checks.length) result = await this.run(this.checks.map(({ id }) => id));
+    const now = result.verdict;
+    if (now.status !== 'ok') this.cache.clear();
     const hostFacts = new Map([...result.evidence.hosts(facts)].flatMap(([host, one]) => (one.ok ? [[host, one.value] as const] : [])));
-    this.snapshot = { resolved: result.resolved, facts: hostFacts, metadata: result.evidence.cluster(metadata) };
-    // Not every poll reads the consumer groups; keep the previous member counts when this one did not.
-    const groupEvidence = result.evidence.cluster(consumerGroupsSource);
     this.last = {
       ...featureHealthOf(result),
       verdict: now,
       impact: impactOf(now.checks, result),
       since: firstSeenTimes(now.checks, this.last, Date.now()),
       components: result.resolved.components,
-      hosts: hostsOf(this.cluster, result.resolved, hostFacts),
-      consumers: groupEvidence.ok ? memberCounts(groupEvidence.value.groups) : (this.last?.consumers ?? new Map()),
+      hosts: hostsOf(result.resolved, hostFacts),
     };
-    return this.last;
+    return { health: this.last, observed: { resolved: result.resolved, facts: hostFacts, metadata: result.evidence.cluster(metadata) } };
+  }
+
+  /** The verdict also has the cached results of the other checks. */
+  private async run(only: readonly string[]): Promise<ClusterHealth> {
+    const at = performance.now();
+    const result = await this.pool.readWithRetry((connections) => checkCluster(this.cluster, connections, { ...this.options, only }));
+    for (const id of only) this.cache.set(id, { at, reports: result.verdict.checks.filter((report) => report.id === id) });
+    if (only.length === this.checks.length) return result;
+    return { ...result, verdict: healthVerdictOf(this.checks.flatMap(({ id }) => this.cache.get(id)?.reports ?? [])) };
   }
 }
 
@@ -87,10 +87,7 @@ function firstSeenTimes(reports: readonly CheckReport[], before: HealthOverview 
   );
 }
 
-const memberCounts = (all: readonly ConsumerGroup[]): HealthOverview['consumers'] =>
-  new Map(all.flatMap(({ name, members }) => (members === null ? [] : [[escapeInvisibleChars(name), members.length] as const])));
-
-const hostsOf = ({ hosts }: Cluster, { placed }: ResolvedCluster, hostFacts: FactsByHost): readonly HostOverview[] =>
+const hostsOf = ({ cluster: { hosts }, placed }: ResolvedCluster, hostFacts: FactsByHost): readonly HostOverview[] =>
   hosts.map(({ name }) => {
     const instances = placed.filter(({ instance }) => instance.host.name === name);
     const host = hostFacts.get(name);

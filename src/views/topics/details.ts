@@ -1,5 +1,12 @@
 import { formatOpenTransactions } from '../../model/queries/transactions.js';
-import type { TopicConfigEntry, TopicReplica, TopicDetails, TopicPartitionDetails, TopicConfigOverride } from '../../flows/topics/show.js';
+import type {
+  TopicConfigEntry,
+  TopicDescription,
+  TopicReplica,
+  TopicDetails,
+  TopicPartitionDetails,
+  TopicConfigOverride,
+} from '../../flows/topics/show.js';
 import type { TopicConsumerGroup } from '../../flows/topics/consumers.js';
 import type { ConfigSource } from '../../model/kafka-config.js';
 import { formatDecimalBytes } from '../../util/units.js';
@@ -70,7 +77,7 @@ const INHERITED_FROM: Partial<Record<ConfigSource, string>> = {
 };
 
 /** The topic's own overrides, then the inherited values that are not Kafka's defaults. */
-const settingRows = ({ settings, effectiveConfig }: TopicDetails): readonly (readonly string[])[] => [
+export const settingRows = ({ settings, effectiveConfig }: TopicDescription): readonly (readonly string[])[] => [
   ...settings.map(settingRow),
   ...effectiveConfig.flatMap(inheritedRow),
 ];
@@ -88,7 +95,7 @@ const settingRow = ({ key, value, cluster, source }: TopicConfigOverride): reado
 ];
 
 /** Appends a readable duration or size to large values. */
-function valueText(key: string, value: string): string {
+export function valueText(key: string, value: string): string {
   const number = Number(value);
   if (key.endsWith('.ms') && number >= 1000) return `${value} (${exactDurationText(number)})`;
   return key.endsWith('.bytes') && number >= 10_000 ? `${value} (${formatDecimalBytes(number)})` : value;

@@ -8,13 +8,19 @@ const MILLION = 1_000_000;
 export const formatAbbreviatedCount = (count: number): string =>
   count < MILLION ? String(count) : `${(count / MILLION).toFixed(count < 100 * MILLION ? 1 : 0)} M`;
 
-export function formatTopicRecordCount(topic: Pick<TopicSummary, 'records' | 'partitionsUnread' | 'retention'>): string {
-  const { records, partitionsUnread, retention } = topic;
-  if (records === null) return '-';
-  const compacted = (retention.cleanup === 'compact' || retention.compacted === true) && records > 0;
-  // Compaction inflates the record count and unreadable partitions lower it, so with both it is neither an upper nor a lower bound.
-  if (compacted && partitionsUnread > 0) return '-';
-  return `${compacted ? 'at most ' : partitionsUnread > 0 ? 'at least ' : ''}${formatAbbreviatedCount(records)}`;
+type CountedTopic = Pick<TopicSummary, 'records' | 'partitionsUnread' | 'retention'>;
+
+/** Compaction inflates the record count and unreadable partitions lower it, so with both it is neither an upper nor a lower bound. */
+export function recordCountBoundOf({ records, partitionsUnread, retention }: CountedTopic): 'exact' | 'at least' | 'at most' | 'none' {
+  const compacted = (retention.cleanup === 'compact' || retention.compacted === true) && records !== null && records > 0;
+  if (compacted) return partitionsUnread > 0 ? 'none' : 'at most';
+  return partitionsUnread > 0 ? 'at least' : 'exact';
+}
+
+export function formatTopicRecordCount(topic: CountedTopic): string {
+  const bound = recordCountBoundOf(topic);
+  if (topic.records === null || bound === 'none') return '-';
+  return `${bound === 'exact' ? '' : `${bound} `}${formatAbbreviatedCount(topic.records)}`;
 }
 
 export const formatByteTotal = (bytes: number | null, missing: number): string =>

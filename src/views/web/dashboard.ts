@@ -1,7 +1,9 @@
 // Serves the dashboard: a new viewer gets the full state, connected viewers get patches.
 import type { Dashboard, DashboardInfo } from '../../flows/web.js';
+import { EMPTY_DASHBOARD_OVERVIEW } from '../../flows/web/overview.js';
 import { networkExposureWarning, dashboardUrlOf, type ListenAddress } from './address.js';
 import { readDashboardAssets } from './assets.js';
+import { toDetailsView } from './details.js';
 import type { DashboardState } from './events.js';
 import { startDashboardServer } from './serve.js';
 import { toDashboardMeta, createDashboardStateMapper, type DashboardViewOptions } from './state.js';
@@ -23,14 +25,20 @@ export async function openDashboard(
   const meta = toDashboardMeta(about, options);
   const toState = createDashboardStateMapper(options);
   let state: DashboardState = { about: meta };
+  let latest = EMPTY_DASHBOARD_OVERVIEW;
   const viewers = new DashboardClients(() => state, limits);
-  const server = await startDashboardServer(at, readDashboardAssets(), viewers);
+  const server = await startDashboardServer(at, {
+    assets: readDashboardAssets(),
+    viewers,
+    detailsOf: (section, name) => toDetailsView(latest, section, name),
+  });
   return {
     url: dashboardUrlOf({ host: at.host, port: server.at.port }),
     warning: networkExposureWarning(server.at.host),
     waitForViewer: (signal) => viewers.watched(signal),
     publish: (overview) => {
-      const next = { about: meta, ...toState(overview) };
+      latest = overview;
+      const next = { about: { ...meta, cluster: overview.inventory.seen?.cluster ?? meta.cluster }, ...toState(overview) };
       const changes = createMergePatch(state, next);
       state = next;
       if (changes !== null) viewers.broadcast('change', changes);

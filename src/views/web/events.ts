@@ -13,9 +13,13 @@ export interface DashboardMeta {
   readonly home?: 'hot';
   /** Age after which the health status is stale. */
   readonly stateStaleMs: number;
-  readonly hotStaleMs: number;
-  /** Time zone that defines the hot list's day, such as `Asia/Shanghai`. */
-  readonly zone: string;
+}
+
+export interface InventoryView {
+  /** When the version in use was loaded. A health status from before that time belongs to an earlier version. */
+  readonly loadedAt: number;
+  /** Set while the files are invalid: what is wrong, and where. */
+  readonly problems?: readonly string[];
 }
 
 export interface DashboardSectionData<T> {
@@ -39,7 +43,7 @@ export interface FindingView {
   /** Time of the first poll that reported the finding; omitted if it already existed at startup. */
   readonly since?: number;
   /** The dashboard section and table row that show the finding's target. */
-  readonly place?: { readonly section: 'hosts' | 'topics' | 'groups' | 'connectors'; readonly name: string };
+  readonly place?: { readonly section: 'hosts' | 'topics' | 'groups' | 'connectors' | 'applications'; readonly name: string };
 }
 
 export interface FindingGroupView {
@@ -90,6 +94,8 @@ export interface HostView {
   /** Worst status among the host's findings and services. */
   readonly status: DisplayStatus;
   readonly services: RowsByName<ServiceView>;
+  /** The number of application instances, which are not among `services`. */
+  readonly applications: number;
   /** Data disks, keyed by mount point. */
   readonly disks: RowsByName<DiskView>;
   /** Forecast time at which the first disk fills up; omitted if unknown or far in the future. */
@@ -102,6 +108,8 @@ export interface HostsView {
   readonly rows: RowsByName<HostView>;
 }
 
+export type Bound = 'at least' | 'at most';
+
 export interface TopicView {
   readonly status: DisplayStatus;
   readonly partitions: number;
@@ -111,14 +119,14 @@ export interface TopicView {
   readonly internal?: true;
   /** Records written per second. */
   readonly perSecond?: number;
-  /** Record count, computed from offsets and therefore too high for a compacted topic. */
   readonly records?: number;
   /** Total size of all replicas. */
   readonly bytes?: number;
   /** Growth in the last hour, in bytes. */
   readonly growth?: number;
-  /** Set if some partitions or replicas could not be read, so the totals are lower bounds. */
-  readonly atLeast?: true;
+  /** Set if `records` or `bytes` is only a bound: compaction leaves gaps in the offsets, and some partitions may not have been read. */
+  readonly recordsBound?: Bound;
+  readonly bytesBound?: Bound;
 }
 
 export interface TopicsView {
@@ -143,6 +151,8 @@ export interface GroupView {
 
 export interface GroupsView {
   readonly rows: RowsByName<GroupView>;
+  /** Why the list may be incomplete. */
+  readonly missing: readonly string[];
 }
 
 export interface ConnectorView {
@@ -165,10 +175,24 @@ export interface ConnectorsView {
   readonly rows: RowsByName<ConnectorView>;
 }
 
-export interface ApplicationView {
+export interface InstanceView {
   readonly status: DisplayStatus;
-  readonly message: string;
   readonly host: string;
+  /** The word that `applications` prints, such as `running` or `crashing`. */
+  readonly state: string;
+  /** In cores. */
+  readonly cpu?: number;
+  readonly memoryBytes?: number;
+  readonly diskBytes?: number;
+}
+
+export interface ApplicationView {
+  /** The worst of its findings. */
+  readonly status: DisplayStatus;
+  /** The worst finding or else a remark, such as the time of its next run; empty without either. */
+  readonly message: string;
+  readonly instances: readonly InstanceView[];
+  /** This and the following are only for a Spark application. */
   readonly webUrl?: string;
   readonly recordsPerSecond?: number;
   readonly batchMs?: number;
@@ -193,6 +217,9 @@ export interface HistoryView {
 }
 
 export interface HotListEntryView {
+  /** The page's name, for display. The key of its row is not sanitized. */
+  readonly page: string;
+  readonly title?: string;
   readonly rank: number;
   /** Popularity score for the day. */
   readonly total: number;
@@ -209,14 +236,19 @@ export interface HotListEntryView {
 export interface HotListView {
   /** Time of the batch that produced the list. */
   readonly batchTime: number;
+  /** Set if the list was old when it was last read, so the calculator has stopped or is falling behind. */
+  readonly stale?: true;
   readonly day: string;
   readonly records: number;
   readonly malformed: number;
   /** Number of ignored records that were not written by the hot list calculator. */
   readonly foreign: number;
   readonly gainMs: number;
+  /** With `publish.site`, the public list. */
   readonly rows: RowsByName<HotListEntryView>;
   readonly more: number;
+  /** The leading pages that are not in the public list. */
+  readonly leftOut: readonly { readonly page: string; readonly reason: string }[];
 }
 
 /** Time series keyed by name, then by epoch second. Seconds without data are omitted. */
@@ -225,6 +257,7 @@ export type TimeSeriesByName = RowsByName<RowsByName<number>>;
 /** Complete dashboard state. Sections that do not apply or have no data yet are omitted. */
 export interface DashboardState {
   readonly about: DashboardMeta;
+  readonly inventory?: InventoryView;
   readonly state?: DashboardSectionData<HealthView>;
   /** Has no value outside a pair. */
   readonly mirror?: DashboardSectionData<MirrorView>;

@@ -1,8 +1,9 @@
-// HTTP server of the dashboard: static files and one event stream, for requests with an allowed Host header.
+// HTTP server of the dashboard: static files, one event stream and the details of a row, for requests with an allowed Host header.
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { hostname } from 'node:os';
 import { isLoopback, isAllowedHostHeader, type ListenAddress } from './address.js';
 import type { DashboardAsset } from './assets.js';
+import type { DetailsView } from './detail-types.js';
 import type { DashboardClients } from './viewers.js';
 import { once } from 'node:events';
 import { AppError, errorMessageOf } from '../../errors/app-error.js';
@@ -29,6 +30,7 @@ const HEADERS = {
 } as const;
 
 const TEXT = 'text/plain; charset=utf-8';
+const JSON_TYPE = 'application/json';
 /** Maximum open connections in total: event streams, file downloads and idle sockets. */
 const MAX_CONNECTIONS = 256;
 const MAX_IDLE_CONNECTIONS = 64;
@@ -38,29 +40,30 @@ const TIMEOUTS = { requestTimeout: 10_000, headersTimeout: 5000, keepAliveTimeou
 const RESPONSE_TIMEOUT_MS = 10_000;
 
 /** @throws AppError if the server cannot listen */
-export async function startDashboardServer(
-  at: ListenAddress,
-  assets: ReadonlyMap<string, DashboardAsset>,
-  viewers: DashboardClients,
-): Promise<DashboardServer> {
+export async function startDashboardServer(at: ListenAddress, site: Site): Promise<DashboardServer> {
   const names = [at.host];
-  const server = createServer(TIMEOUTS, (request, response) => handleRequest(request, response, { names, assets, viewers }));
+  const server = createServer(TIMEOUTS, (request, response) => handleRequest(request, response, names, site));
   server.maxConnections = MAX_CONNECTIONS;
   new IdleSocketLimiter(server, MAX_IDLE_CONNECTIONS);
   const { address, port } = await bindHttpServer(server, at);
   // Ignore accept errors, such as running out of file descriptors, so that connected viewers are not affected.
   server.on('error', () => undefined);
   if (!isLoopback(address)) names.push(hostname());
-  return { at: { host: address, port }, close: () => closeServer(server, viewers) };
+  return { at: { host: address, port }, close: () => closeServer(server, site.viewers) };
 }
 
 interface Site {
-  readonly names: readonly string[];
   readonly assets: ReadonlyMap<string, DashboardAsset>;
   readonly viewers: DashboardClients;
+  readonly detailsOf: (section: string, name: string) => DetailsView | null;
 }
 
-function handleRequest(request: IncomingMessage, response: ServerResponse, { names, assets, viewers }: Site): void {
+function handleRequest(
+  request: IncomingMessage,
+  response: ServerResponse,
+  names: readonly string[],
+  { assets, viewers, detailsOf }: Site,
+): void {
   const send = (status: number, type: string, body: string | Buffer, headers: Readonly<Record<string, string>> = {}): void => {
     const bytes = Buffer.from(body);
     response.setTimeout(RESPONSE_TIMEOUT_MS, () => response.destroy());
@@ -75,9 +78,11 @@ function handleRequest(request: IncomingMessage, response: ServerResponse, { nam
     send(405, TEXT, 'The dashboard is read-only.\n', { Allow: 'GET, HEAD' });
     return;
   }
-  const path = (request.url ?? '').replace(/[?#].*$/s, '');
+  const [, path = '', search] = /^([^?#]*)\??([^#]*)/.exec(request.url ?? '') ?? [];
+  const query = new URLSearchParams(search);
   const asset = assets.get(path);
   if (asset !== undefined) send(200, asset.type, asset.bytes);
+  else if (path === '/details') send(200, JSON_TYPE, JSON.stringify(detailsOf(query.get('section') ?? '', query.get('name') ?? '')));
   else if (path !== '/events') send(404, TEXT, 'Not found. The dashboard is at /\n');
   else if (viewers.full) send(503, TEXT, 'Too many viewers. Try again later.\n', { 'Retry-After': '10' });
   else {

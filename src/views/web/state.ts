@@ -1,10 +1,10 @@
 // Converts a cluster overview to the dashboard state, with limits on list and text lengths.
 import type { DashboardInfo } from '../../flows/web.js';
 import { findingKey } from '../../model/checks/check.js';
-import type { GroupSummary } from '../../flows/groups/summary.js';
+import type { GroupsOverview } from '../../flows/web/groups.js';
 import type { TopicsOverview } from '../../flows/web/topics.js';
 import type { HotListTrend } from '../../registry/hot-list.js';
-import type { HealthOverview, DashboardOverview, DashboardSectionState } from '../../flows/web/overview.js';
+import type { HealthOverview, DashboardOverview, DashboardSectionState, InventoryOverview } from '../../flows/web/overview.js';
 import type { CheckStatus, Remedy } from '../../model/check.js';
 import type { ClusterHistory } from '../../model/history.js';
 import type { MergedFinding } from '../merge-findings.js';
@@ -16,23 +16,24 @@ import type {
   FindingGroupView,
   FindingView,
   HistoryView,
-  HotListView,
+  InventoryView,
   TimeSeriesByName,
-  HotListEntryView,
   HealthView,
   DisplayStatus,
   RemedyTextOrCommand,
 } from './events.js';
 import { groupFindingsByRemedy, type FindingGroup } from './faults.js';
+import { problemLine } from '../failure.js';
+import { toHotListView } from './hot.js';
 import { dashboardRowOfFinding, toGroupsView, toHostsView, toTopicsView } from './tables.js';
-import { roundToHundredths, sanitizeDisplayName, sanitizeDisplayText, memoizeLast, toSection } from './sections.js';
+import { roundToHundredths, sanitizeDisplayText, memoizeLast, toSection } from './sections.js';
 import { featureRowOfFinding, createFeatureSections } from '../../registry/views.js';
 import { commandLine, firstSafeStep } from '../../model/checks/remedy.js';
 import { withInventory } from '../../model/checks/remedy-text.js';
 
 const MAX_FAULTS = 20;
 const MAX_FINDINGS = 12;
-const MAX_PAGES = 50;
+const MAX_INVENTORY_PROBLEMS = 5;
 const MAX_EVENTS = 50;
 
 export interface DashboardViewOptions {
@@ -42,10 +43,11 @@ export interface DashboardViewOptions {
   readonly home: 'hot' | null;
 }
 
-export function toDashboardMeta(info: DashboardInfo, { home }: DashboardViewOptions): DashboardMeta {
-  const { cluster, zone, verdictStaleMs, hotStaleMs } = info;
-  return { cluster, zone, stateStaleMs: verdictStaleMs, hotStaleMs, ...(home !== null && { home }) };
-}
+export const toDashboardMeta = ({ cluster, verdictStaleMs }: DashboardInfo, { home }: DashboardViewOptions): DashboardMeta => ({
+  cluster,
+  stateStaleMs: verdictStaleMs,
+  ...(home !== null && { home }),
+});
 
 /** Returns a converter that recomputes only the sections whose inputs changed since the previous overview. */
 export function createDashboardStateMapper({
@@ -56,17 +58,22 @@ export function createDashboardStateMapper({
     toSection(part, (health) => toHostsView(health, seen?.fullAt ?? new Map())),
   );
   const topicLines = memoizeLast(({ seen }: DashboardSectionState<TopicsOverview>) => (seen === null ? {} : toSeries(seen.lines)));
-  const groups = memoizeLast((part: DashboardSectionState<readonly GroupSummary[]>, { seen }: DashboardSectionState<HealthOverview>) =>
+  const groups = memoizeLast((part: DashboardSectionState<GroupsOverview>, { seen }: DashboardSectionState<HealthOverview>) =>
     toSection(part, (polled) => toGroupsView(polled, seen)),
   );
   const history = memoizeLast((part: DashboardSectionState<ClusterHistory>) => toSection(part, toHistoryView));
-  const hot = memoizeLast((part: DashboardSectionState<HotListTrend>) => toSection(part, toHotListView));
+  const hot = memoizeLast((part: DashboardSectionState<HotListTrend>) => ({
+    // A read that has found no list is a result too.
+    ...(part.at > 0 && { at: part.at }),
+    ...toSection(part, toHotListView),
+  }));
   const hotLines = memoizeLast(({ seen }: DashboardSectionState<HotListTrend>) => (seen === null ? {} : toSeries(seen.lines)));
   const topics = memoizeLast((part: DashboardSectionState<TopicsOverview>, { seen }: DashboardSectionState<HealthOverview>) =>
     toSection(part, ({ topics }) => toTopicsView(topics, seen)),
   );
   const features = createFeatureSections();
   return (overview) => ({
+    ...(overview.inventory.seen !== null && { inventory: toInventoryView(overview.inventory.seen) }),
     state: state(overview.look),
     ...features(overview),
     hosts: hosts(overview.look, overview.topics),
@@ -77,6 +84,17 @@ export function createDashboardStateMapper({
     hot: hot(overview.hot),
     hotLines: hotLines(overview.hot),
   });
+}
+
+function toInventoryView({ loadedAt, error }: InventoryOverview): InventoryView {
+  if (error === null) return { loadedAt };
+  const problems = error.problems.filter(({ severity }) => severity === 'error').map(problemLine);
+  return {
+    loadedAt,
+    problems: (problems.length === 0 ? [[error.where.file, error.message].filter(Boolean).join('  ')] : problems)
+      .slice(0, MAX_INVENTORY_PROBLEMS)
+      .map(sanitizeDisplayText),
+  };
 }
 
 export function toHealthView({ verdict, impact, since, hosts }: HealthOverview, inventory: string | null): HealthView {
@@ -133,38 +151,10 @@ const toHistoryView = ({ events }: ClusterHistory): HistoryView => ({
   })),
 });
 
-export function toHotListView({ list, moved, gains, gainMs }: HotListTrend): HotListView {
-  const { batchTime, day, records, malformed, foreign, top } = list;
-  const rows = top.slice(0, MAX_PAGES).map(({ page, rank, popularity, clicks, visitors }, i): readonly [string, HotListEntryView] => {
-    const { by = 0, atLeast = false } = gains[i] ?? {};
-    const change = moved[i] ?? null;
-    const scores = { rank, total: roundToHundredths(popularity), gain: roundToHundredths(by), ...(atLeast && { atLeast }) };
-    return [
-      sanitizeDisplayName(page),
-      {
-        ...scores,
-        clicks,
-        ...(visitors !== undefined && { visitors }),
-        ...(change !== null && { moved: change === 'new' ? change : change.places }),
-      },
-    ];
-  });
-  return {
-    batchTime: Date.parse(batchTime),
-    day: sanitizeDisplayText(day),
-    records,
-    malformed,
-    foreign,
-    gainMs,
-    rows: Object.fromEntries(rows),
-    more: Math.max(0, top.length - MAX_PAGES),
-  };
-}
-
 const toSeries = (lines: HotListTrend['lines']): TimeSeriesByName =>
   Object.fromEntries(
     [...lines].map(([name, points]): readonly [string, RowsByName<number>] => [
-      sanitizeDisplayName(name),
+      name,
       Object.fromEntries([...points].map(([second, value]) => [String(second), roundToHundredths(value)])),
     ]),
   );

@@ -25,6 +25,7 @@ export const TIERS: Readonly<Record<Tier, readonly string[]>> = {
     'cli/command-lines',
     'cli/dashboard',
     'cli/dashboard-browser',
+    'cli/dashboard-pages',
     'cli/demo-refusals',
     'cli/doctor',
     'cli/monitor',

@@ -50,7 +50,7 @@ export function applicationStatusLines(applications: readonly ApplicationSummary
 }
 
 /** The table of services has the reason why one is not running. */
-const notesOf = (application: ApplicationSummary): readonly string[] => [
+export const notesOf = (application: ApplicationSummary): readonly string[] => [
   ...(application.crashLoop === null ? [] : [application.crashLoop]),
   ...(application.reason && ['held', 'running'].includes(application.state) ? [application.reason] : []),
   ...(application.schedule?.failure === undefined ? [] : [`its last run has failed: ${application.schedule.failure}`]),

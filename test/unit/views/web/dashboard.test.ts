@@ -5,24 +5,20 @@ import { connect } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
 import { HotListHistory } from '../../../../src/features/streaming/flows/hot/trend.js';
-import { EMPTY_DASHBOARD_SECTION, type DashboardOverview } from '../../../../src/flows/web/overview.js';
+import { EMPTY_DASHBOARD_OVERVIEW, type DashboardOverview } from '../../../../src/flows/web/overview.js';
 import type { DashboardEvents, DashboardState, DashboardEventMessage } from '../../../../src/views/web/events.js';
 import { openDashboard, type RunningDashboard } from '../../../../src/views/web/dashboard.js';
 import { waitUntil } from '../../../support/runner/wait-until.js';
 import { report } from '../verify-outcomes.js';
 import { BEGIN, listAt } from './hot-lists.js';
-import { groupNamed, healthOverview } from './overviews.js';
+import { groupNamed, groupsOverview, healthOverview } from './overviews.js';
 
-const ABOUT = { cluster: 'fams', zone: 'UTC', verdictStaleMs: 90_000, hotStaleMs: 11_000 };
+const ABOUT = { cluster: 'fams', verdictStaleMs: 90_000 };
 const PATHS = { inventory: null, home: null };
 const loopback = (port = 0) => ({ host: '127.0.0.1', port, usagePrefix: '--web' });
 const history = new HotListHistory();
 const hotAt = (second: number, pages: Readonly<Record<string, number>>): DashboardOverview => ({
-  look: EMPTY_DASHBOARD_SECTION,
-  features: EMPTY_DASHBOARD_SECTION,
-  topics: EMPTY_DASHBOARD_SECTION,
-  groups: EMPTY_DASHBOARD_SECTION,
-  history: EMPTY_DASHBOARD_SECTION,
+  ...EMPTY_DASHBOARD_OVERVIEW,
   hot: { seen: history.add(listAt(second, pages)), at: BEGIN, failure: null },
 });
 const LIMITS = { viewers: 2, backlogBytes: 64 << 10, heartbeatMs: 50 };
@@ -159,7 +155,7 @@ describe('a request', () => {
   it('with an unknown Host header is rejected, including for the event stream', async () => {
     const dashboard = await open();
     dashboard.publish(hotAt(0, { secret: 1 }));
-    for (const path of ['', 'page.js', 'events']) {
+    for (const path of ['', 'page.js', 'events', 'details?section=topics&name=a']) {
       const { status, body } = await send(dashboard.url + path, 'GET', { host: 'rebound.example' });
       expect([status, body.includes('secret')]).toEqual([421, false]);
     }
@@ -171,7 +167,7 @@ describe('the event stream', () => {
   it('starts with the full state, then sends only changes', async () => {
     const dashboard = await open();
     const early = await Viewer.of(dashboard);
-    expect(await early.next('hello')).toEqual({ about: { cluster: 'fams', zone: 'UTC', stateStaleMs: 90_000, hotStaleMs: 11_000 } });
+    expect(await early.next('hello')).toEqual({ about: { cluster: 'fams', stateStaleMs: 90_000 } });
     const first = hotAt(100, { a: 10, b: 5 });
     dashboard.publish(first);
     expect(await early.next('change')).toMatchObject({ hot: { seen: { rows: { a: { rank: 1, total: 10 }, b: { rank: 2, total: 5 } } } } });
@@ -226,7 +222,7 @@ describe('the event stream', () => {
     const early = await Viewer.of(dashboard);
     const group = groupNamed('group');
     const seen = Array.from({ length: 12_000 }, (_, i) => ({ ...group, name: `group-${i}` }));
-    dashboard.publish({ ...hotAt(0, {}), groups: { seen, at: BEGIN, failure: null } });
+    dashboard.publish({ ...hotAt(0, {}), groups: { seen: groupsOverview(...seen), at: BEGIN, failure: null } });
     expect(JSON.stringify(await early.next('change')).length).toBeGreaterThan(1 << 20);
     const { groups } = await (await Viewer.of(dashboard)).next('hello');
     expect(Object.keys(groups?.seen?.rows ?? {})).toHaveLength(seen.length);

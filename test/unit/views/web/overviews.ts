@@ -1,5 +1,7 @@
 // Overview fixtures of a small cluster for the dashboard tests.
-import { summarizeGroup, type GroupSummary } from '../../../../src/flows/groups/summary.js';
+import type { ApplicationSummary } from '../../../../src/features/applications/checks/summary.js';
+import type { GroupOverview, GroupsOverview } from '../../../../src/flows/web/groups.js';
+import { summarizeGroup } from '../../../../src/flows/groups/summary.js';
 import type { TopicOverview } from '../../../../src/flows/web/topics.js';
 import type { HealthOverview } from '../../../../src/flows/web/overview.js';
 import { healthVerdictOf } from '../../../../src/verify/verdict.js';
@@ -15,7 +17,6 @@ export const healthOverview = (
   verdict: healthVerdictOf(reports),
   impact: { headline: 'the cluster is healthy.', isUrgent: false },
   since,
-  consumers: new Map(),
   components: ['zookeeper', 'kafka', 'producer'],
   hosts: ['n1', 'n2'].map((name) => ({
     name,
@@ -47,11 +48,36 @@ export const topicNamed = (name: string, change: Partial<TopicOverview> = {}): T
 });
 
 /** A group with one consumer and no lag. */
-export const groupNamed = (name: string): GroupSummary => ({
+export const groupNamed = (name: string, change: Partial<GroupOverview> = {}): GroupOverview => ({
   ...summarizeGroup({ ...group(metadata(resolvedCluster())), name, partitions: [], left: [] }, { now: 0, samples: null, earlier: null }),
   status: 'ok',
   state: 'keeps-up',
   message: 'has no lag',
   members: 1,
   lag: 0,
+  consumers: [],
+  places: [],
+  ...change,
+});
+
+export const groupsOverview = (...groups: readonly GroupOverview[]): GroupsOverview => ({ groups, calculators: [], missing: [] });
+
+/** An instance that runs. */
+export const instanceOf = (name: string, host: string, change: Partial<ApplicationSummary> = {}): ApplicationSummary => ({
+  name,
+  host,
+  state: 'running',
+  reason: null,
+  crashLoop: null,
+  failedUpdate: null,
+  schedule: null,
+  restarts: 0,
+  checkpoint: '',
+  queryCheckpoints: [],
+  webUrl: null,
+  recordsPerSecond: null,
+  batchMs: null,
+  lag: null,
+  queries: [],
+  ...change,
 });

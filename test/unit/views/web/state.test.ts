@@ -2,7 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { ops, remedy } from '../../../../src/model/checks/remedy.js';
 import { HotListHistory } from '../../../../src/features/streaming/flows/hot/trend.js';
-import { toHotListView, toHealthView } from '../../../../src/views/web/state.js';
+import { toHotListView } from '../../../../src/views/web/hot.js';
+import { toHealthView } from '../../../../src/views/web/state.js';
 import { toHostsView } from '../../../../src/views/web/tables.js';
 import { report } from '../verify-outcomes.js';
 import { listAt } from './hot-lists.js';
@@ -70,11 +71,29 @@ describe('the hot list view', () => {
     const many = Object.fromEntries(Array.from({ length: 70 }, (_, i) => [`page${i}`.padEnd(5000, '长'), 100 - i]));
     const { rows, more } = toHotListView(new HotListHistory().add(listAt(0, many)));
     expect([Object.keys(rows).length, more]).toEqual([50, 20]);
-    expect(Math.max(...Object.keys(rows).map((page) => page.length))).toBe(255);
+    expect(Math.max(...Object.values(rows).map(({ page }) => page.length))).toBe(255);
   });
 
   it('replaces bidirectional and control characters in page names', () => {
     const { rows } = toHotListView(new HotListHistory().add(listAt(0, { 'a\u202eb\n\u0000': 1 })));
-    expect(Object.keys(rows)).toEqual(['a\ufffdb\ufffd\ufffd']);
+    expect(Object.values(rows).map(({ page }) => page)).toEqual(['a\ufffdb\ufffd\ufffd']);
+  });
+
+  it('keeps pages apart whose names are cut to the same text', () => {
+    const start = 'a'.repeat(300);
+    const { rows } = toHotListView(new HotListHistory().add(listAt(0, { [`${start}1`]: 9, [`${start}2`]: 5 })));
+    expect(Object.values(rows).map(({ total }) => total)).toEqual([9, 5]);
+  });
+
+  it('is the public list with its titles, and has the gain of a page that was left out before', () => {
+    const history = new HotListHistory();
+    const leftOut = [{ page: '/tag/a', reason: 'is a listing' }];
+    history.add(listAt(0, { '/tag/a': 90, '/post': 20 }, { published: [], leftOut }));
+    const published = listAt(30, { '/post': 25 }).top.map((entry) => ({ ...entry, title: 'A post' }));
+    const view = toHotListView(history.add(listAt(30, { '/tag/a': 190, '/post': 25 }, { published, leftOut })));
+    expect([view.rows, view.leftOut]).toEqual([
+      { '/post': { page: '/post', title: 'A post', rank: 1, total: 25, gain: 5, clicks: 4 } },
+      leftOut,
+    ]);
   });
 });

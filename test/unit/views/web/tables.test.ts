@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import type { HealthOverview } from '../../../../src/flows/web/overview.js';
 import { toGroupsView, toHostsView, toTopicsView } from '../../../../src/views/web/tables.js';
 import { report } from '../verify-outcomes.js';
-import { groupNamed, healthOverview, topicNamed } from './overviews.js';
+import { groupNamed, groupsOverview, healthOverview, instanceOf, topicNamed } from './overviews.js';
+import { toApplicationsSection } from '../../../../src/features/applications/views/dashboard.js';
 import { toConnectorsView } from '../../../../src/features/connect/views/dashboard.js';
 
 describe('hosts', () => {
@@ -32,6 +33,15 @@ describe('topics', () => {
     ]);
   });
 
+  it.each([
+    [{ retention: { cleanup: 'compact', ms: null, bytes: null } }, { records: 12, recordsBound: 'at most' }],
+    [{ partitionsUnread: 1 }, { records: 12, recordsBound: 'at least' }],
+    [{ copiesUnread: 1 }, { bytes: 1e9, bytesBound: 'at least' }],
+  ] as const)('mark a total that is only a bound, as `topics` does: %j', (change, expected) => {
+    const row = toTopicsView([topicNamed('a', change)], null).rows['a'];
+    expect(row).toEqual({ ...toTopicsView([topicNamed('a')], null).rows['a'], ...expected });
+  });
+
   it('are unknown if their partitions could not be checked', () => {
     expect(statuses(healthOverview([report('unknown', 'kafka.isr', 'cluster', 'no quorum')]))).toEqual(['unknown', 'unknown']);
     expect(statuses(null)).toEqual(['unknown', 'unknown']);
@@ -39,32 +49,68 @@ describe('topics', () => {
 });
 
 describe('groups', () => {
-  const waiting = { ...report('warn', 'kafka.lag', 'eu/billing/orders', 'no active consumers, lag 33'), value: 33 };
-  const other = { ...report('ok', 'kafka.lag', 'eu/billing/refunds', 'lag 2'), value: 2 };
-  const health: HealthOverview = { ...healthOverview([other, waiting]), consumers: new Map([['eu/billing', 0]]) };
-  const row = { status: 'warn', message: waiting.message, lag: 35, members: 0, topics: [] };
+  const waiting = report('warn', 'kafka.lag', 'eu/billing/orders', 'no active consumers, lag 33');
+  const other = report('ok', 'kafka.lag', 'eu/billing/refunds', 'lag 2');
+  const health = healthOverview([other, waiting]);
+  const row = { status: 'warn', message: waiting.message, topics: [] };
 
-  it('show the values of their finding if their own poll differs', () => {
-    expect(toGroupsView([groupNamed('eu/billing')], health).rows).toEqual({ 'eu/billing': row });
+  it('have the status of their finding, and the figures of their own poll', () => {
+    const polled = groupsOverview(groupNamed('eu/billing', { lag: 35, behindMs: null }));
+    expect(toGroupsView(polled, health).rows).toEqual({ 'eu/billing': { ...row, lag: 35, members: 1 } });
+  });
+
+  it.each([
+    { status: 'warn', message: 'no active consumers' },
+    { status: 'crit', message: '5 records deleted before being consumed' },
+  ] as const)('keep their own verdict $status, because the finding is no worse', (own) => {
+    expect(toGroupsView(groupsOverview(groupNamed('eu/billing', own)), health).rows['eu/billing']).toMatchObject(own);
   });
 
   it('have a row for a finding even before their own poll lists the group', () => {
-    expect(toGroupsView([], health).rows).toEqual({ 'eu/billing': row });
+    expect(toGroupsView(groupsOverview(), health).rows).toEqual({ 'eu/billing': row });
   });
 
   it('show the lag as a lower bound only if a partition without an offset has records', () => {
     const rowWith = (recordsWithoutOffset: number): object | undefined =>
-      toGroupsView([{ ...groupNamed('shop'), withoutOffset: 1, recordsWithoutOffset }], null).rows['shop'];
+      toGroupsView(groupsOverview(groupNamed('shop', { withoutOffset: 1, recordsWithoutOffset })), null).rows['shop'];
     expect(rowWith(0)).not.toHaveProperty('atLeast');
     expect(rowWith(1)).toHaveProperty('atLeast', true);
   });
 
   it('show the polled values if no problem was found', () => {
-    expect(toGroupsView([groupNamed('eu/billing')], healthOverview([other])).rows['eu/billing']).toMatchObject({
-      status: 'ok',
-      lag: 0,
-      members: 1,
+    const { rows } = toGroupsView(groupsOverview(groupNamed('eu/billing')), healthOverview([other]));
+    expect(rows['eu/billing']).toMatchObject({ status: 'ok', lag: 0, members: 1 });
+  });
+
+  it('stay apart if their names are cut to the same text', () => {
+    const groups = [1, 2].map((lag) => groupNamed(`${'g'.repeat(300)}${lag}`, { lag }));
+    expect(Object.values(toGroupsView(groupsOverview(...groups), null).rows).map(({ lag }) => lag)).toEqual([1, 2]);
+  });
+});
+
+describe('applications', () => {
+  const rowsOf = (health: HealthOverview) => toApplicationsSection({ seen: health, at: 1, failure: null }).seen?.rows;
+
+  it('have the worst status of their instances, and ignore the findings of a topic with such a name', () => {
+    const health = healthOverview([
+      report('warn', 'host.service', 'n2/app-api', 'has restarted'),
+      report('crit', 'kafka.lag', 'n1/app-api', 'lost'),
+    ]);
+    expect(rowsOf({ ...health, applications: [instanceOf('api', 'n1'), instanceOf('api', 'n2')] })).toMatchObject({
+      api: {
+        status: 'warn',
+        message: 'has restarted',
+        instances: [
+          { host: 'n1', status: 'ok' },
+          { host: 'n2', status: 'warn' },
+        ],
+      },
     });
+  });
+
+  it('are unknown on a host that could not be read', () => {
+    const applications = [instanceOf('api', 'n1', { state: 'unknown' })];
+    expect(rowsOf({ ...healthOverview([]), applications })?.['api']?.status).toBe('unknown');
   });
 });
 

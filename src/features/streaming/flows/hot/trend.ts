@@ -1,11 +1,11 @@
 // Pure: computes short-term popularity trends from recent hot lists, since the daily totals only grow.
 import { compareHotListRanks, type HotListRankChange } from './list-change.js';
-import type { HotList } from '../../../../model/streaming.js';
+import type { HotList, HotListEntry } from '../../../../model/streaming.js';
 import type { HotListResult } from './reader.js';
 
 export interface HotListTrend {
   readonly list: HotListResult;
-  /** Each page's change in rank and popularity over the last minute, in list order; null if there is no list from a minute ago. */
+  /** Each page's change in rank and popularity over the last minute, in the order of the readers' list; null if there is no list from a minute ago. */
   readonly moved: readonly HotListRankChange[];
   /** Popularity that each page has gained within `gainMs`. */
   readonly gains: readonly PagePopularityGain[];
@@ -21,11 +21,14 @@ export interface PagePopularityGain {
   readonly atLeast: boolean;
 }
 
-/** The parts of a hot list that are needed for later comparisons. */
-type Sample = Pick<HotList, 'day' | 'top'> & {
+/** The parts of a hot list that are needed for later comparisons. `top` is the list that readers see. */
+type Sample = Pick<HotList, 'day' | 'epoch' | 'top'> & {
   readonly at: number;
-  /** Popularity by page. */
+  /** Popularity by page, including pages that are left out of the public list. */
   readonly totals: ReadonlyMap<string, number>;
+  /** The length of the whole ranking, and the popularity of its last sampled page. */
+  readonly ranked: number;
+  readonly lowest: number;
 };
 
 const MINUTE_MS = 60_000;
@@ -39,31 +42,48 @@ const MAX_SERIES = 10;
 
 export class HotListHistory {
   private samples: readonly Sample[] = [];
+  private last: HotList | null = null;
 
-  /** @param list must be newer than the previous list */
+  /** @param list must not be older than the previous list */
   add(list: HotListResult): HotListTrend {
-    const at = Date.parse(list.batchTime);
-    const top = list.top.slice(0, MAX_SAMPLE_PAGES);
-    const now: Sample = { at, day: list.day, top, totals: new Map(top.map(({ page, popularity }) => [page, popularity])) };
+    const now = sampleOf(list);
+    const { at } = now;
+    if (this.last !== null && isReset(list, this.last)) this.samples = [];
+    this.last = list;
     const last = this.samples.at(-1);
     if (last === undefined || at - last.at >= TREND_CHART_STEP_MS)
       this.samples = [...this.samples, now].filter((one) => one.at >= at - TREND_CHART_WINDOW_MS);
-    const today = this.samples.filter(({ day }) => day === list.day);
-    const before = sampleAt(today, at - GAIN_MS) ?? today[0] ?? now;
-    const chartedPages = list.top.slice(0, MAX_SERIES).map(({ page }) => page);
+    const before = sampleAt(this.samples, at - GAIN_MS) ?? this.samples[0] ?? now;
+    const chartedPages = now.top.slice(0, MAX_SERIES).map(({ page }) => page);
     return {
       list,
-      moved: compareHotListRanks(list, sampleAt(today, at - MINUTE_MS) ?? null),
-      gains: list.top.map(({ page, popularity }) => gainOf(popularity, before.totals.get(page), before)),
+      moved: compareHotListRanks(now, sampleAt(this.samples, at - MINUTE_MS) ?? null),
+      gains: now.top.map((entry) => gainOf(entry, now, before)),
       gainMs: at - before.at,
-      lines: seriesOf(today, chartedPages),
+      lines: seriesOf(this.samples, chartedPages),
     };
   }
 }
 
-function gainOf(now: number, then: number | undefined, { top }: Sample): PagePopularityGain {
-  if (then !== undefined) return { by: now - then, atLeast: false };
-  return { by: Math.max(0, now - Math.max(0, top.at(-1)?.popularity ?? 0)), atLeast: true };
+function sampleOf({ batchTime, day, epoch, top: all, published }: HotList): Sample {
+  const ranking = all.slice(0, MAX_SAMPLE_PAGES);
+  const top = published?.slice(0, MAX_SAMPLE_PAGES) ?? ranking;
+  const totals = new Map([...ranking, ...top].map(({ page, popularity }) => [page, popularity]));
+  return { at: Date.parse(batchTime), day, epoch, top, totals, ranked: ranking.length, lowest: ranking.at(-1)?.popularity ?? 0 };
+}
+
+/** A new day, `hot reset` or a recount: the totals do not continue the earlier ones. */
+const isReset = (list: HotList, before: HotList): boolean =>
+  list.day !== before.day ||
+  list.records < before.records ||
+  Object.entries(list.offsets).some(([partition, { from }]) => from !== (before.offsets[partition]?.from ?? from));
+
+function gainOf({ page, popularity }: HotListEntry, now: Sample, before: Sample): PagePopularityGain {
+  const then = before.totals.get(page);
+  if (then !== undefined) return { by: popularity - then, atLeast: false };
+  // A ranking that had free places had every page. Only a restart, and so a new epoch, changes the number of places.
+  if (before.ranked === 0 || (before.ranked < now.ranked && before.epoch === now.epoch)) return { by: popularity, atLeast: false };
+  return { by: Math.max(0, popularity - Math.max(0, before.lowest)), atLeast: true };
 }
 
 const sampleAt = (samples: readonly Sample[], at: number): Sample | undefined => samples.findLast((sample) => sample.at <= at);

@@ -30,11 +30,28 @@ describe('the hot trend', () => {
     const pages = (second: number) => (second < 100 ? { a: 10, b: 5 } : { b: 20, a: 10, c: 1 });
     expect(trendAfter(102, pages).moved).toEqual([{ places: 1, gain: 15 }, { places: -1, gain: 0 }, 'new']);
     // A new page had at most the popularity of the last listed page, so its gain is a lower bound.
-    expect(trendAfter(102, (second) => (second < 100 ? { a: 10, b: 5 } : { c: 50, a: 10, b: 5 })).gains[0]).toEqual({
+    expect(trendAfter(102, (second) => (second < 100 ? { a: 10, b: 5 } : { c: 50, a: 10 })).gains[0]).toEqual({
       by: 45,
       atLeast: true,
     });
     expect(trendAfter(30, pages).moved).toEqual([null, null]);
+  });
+
+  it('knows the whole gain of a new page if the earlier list had free places', () => {
+    expect(trendAfter(102, (second) => (second < 100 ? { a: 10 } : { c: 50, a: 10 })).gains[0]).toEqual({ by: 50, atLeast: false });
+  });
+
+  it.each([
+    ['has fewer records', { records: 0 }],
+    ['begins at other offsets', { offsets: { 0: { from: 70, next: 170 } } }],
+  ])('starts anew after a reset, whose list %s', (_, change) => {
+    const history = new HotListHistory();
+    history.add(listAt(0, { a: 900, b: 800 }, { offsets: { 0: { from: 0, next: 70 } } }));
+    history.add(listAt(20, {}, { epoch: 4, ...change }));
+    expect(history.add(listAt(22, { c: 7, a: 2 }, { epoch: 4 })).gains).toEqual([
+      { by: 7, atLeast: false },
+      { by: 2, atLeast: false },
+    ]);
   });
 
   it('resets each day', () => {
