@@ -73,7 +73,7 @@ describe('applications', () => {
     const rows = await rowsOf('#applications');
     expect(rows).toHaveLength(30);
     expect(rows[0]).toMatch(/^mailer ✕crashing 192\.168\.1\.2 .* keeps crashing \(7 restarts\): KeyError: SMTP_HOST$/);
-    expect(rows[1]).toMatch(/^api ✓running ✓running 192\.168\.1\.1 192\.168\.1\.2 /);
+    expect(rows[1]).toBe('api ✓running ✓running 192.168.1.1 192.168.1.2 125% 125% 999 MB 999 MB 13 GB 13 GB');
     expect(rows.at(-1)).toMatch(/Records\/s 1,250 · Batch \(s\) 0\.8 · Lag \(records\) 12 · Spark UI$/);
     expect(await browsing.page.locator('main section:visible h2').first().innerText()).toMatch(/^Applications\s+1 of 30 with problems$/);
     expect((await bottomOf('#applications')) - (await bottomOf('#state'))).toBeLessThan(HEIGHT);

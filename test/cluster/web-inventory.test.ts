@@ -27,7 +27,7 @@ describeCluster('the dashboard with Kafka 4', { ...options, generation: KAFKA_4,
     await dashboard.expectVerdictOfVerify();
     await fams.succeed('provision');
     await fams.succeed('launch');
-    await dashboard.expectTexts('#applications tbody tr', [expect.stringMatching(/^mailer ✓running 192\.168\.1\.1 /)]);
+    await dashboard.expectTexts('#applications tbody tr', [expect.stringMatching(/^mailer ✓running 192\.168\.1\.1 \d+% [\d.]+ [kM]B /)]);
     await dashboard.expectVerdictOfVerify();
     expect(await dashboard.textsOf('#faults li')).toEqual([]);
   });

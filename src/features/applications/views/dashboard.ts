@@ -6,7 +6,7 @@ import { groupBy } from '../../../util/collections.js';
 import type { ApplicationsView, ApplicationView, DashboardSectionData, FindingView, InstanceView } from '../../../views/web/events.js';
 import { sanitizeDisplayName, sanitizeDisplayText, toSection, worstStatus } from '../../../views/web/sections.js';
 import type { ApplicationSummary } from '../checks/summary.js';
-import { notesOf } from './status.js';
+import { notesOf, stateLabelOf } from './status.js';
 
 /** An instance is `HOST/app-NAME`. A group or a topic may have such a name too. */
 export function applicationRowOfFinding({ id, target }: CheckReport): NonNullable<FindingView['place']> | null {
@@ -46,10 +46,14 @@ function toApplicationView(summaries: readonly ApplicationSummary[], problems: r
   };
 }
 
-function toInstanceView({ host, state, crashLoop }: ApplicationSummary, problems: readonly CheckReport[]): InstanceView {
+function toInstanceView(summary: ApplicationSummary, problems: readonly CheckReport[]): InstanceView {
+  const { host, state, crashLoop, resources } = summary;
+  const diskBytes = resources?.diskBytes ?? null;
   return {
     status: crashLoop === null ? worstStatus(problems, state === 'unknown' ? 'unknown' : 'ok') : 'crit',
     host: sanitizeDisplayName(host),
-    state: crashLoop === null ? state : 'crashing',
+    state: stateLabelOf(summary),
+    ...(resources !== null && { cpu: resources.cpu, memoryBytes: resources.memoryBytes }),
+    ...(diskBytes !== null && { diskBytes }),
   };
 }

@@ -67,6 +67,8 @@ export const instanceOf = (name: string, host: string, change: Partial<Applicati
   name,
   host,
   state: 'running',
+  isReady: true,
+  resources: null,
   reason: null,
   crashLoop: null,
   failedUpdate: null,

@@ -30,9 +30,14 @@ const PLAIN_NAMES = [
   'loyalty',
 ];
 
+/** Up to the widest figures that a column must hold. */
+const using = (share: number) => ({
+  resources: { cpu: 1.25 * share, memoryBytes: 999e6 * share, diskBytes: 12.5e9 * share, memoryLimitBytes: null },
+});
+
 const applications = [
-  ...HOSTS.slice(0, 2).map((host) => instanceOf('api', host)),
-  ...[...PLAIN_NAMES, ...PLAIN_NAMES.map((name) => `${name}-worker`)].map((name, i) => instanceOf(name, hostOf(i))),
+  ...HOSTS.slice(0, 2).map((host) => instanceOf('api', host, using(1))),
+  ...[...PLAIN_NAMES, ...PLAIN_NAMES.map((name) => `${name}-worker`)].map((name, i) => instanceOf(name, hostOf(i), using(1 / (i + 2)))),
   instanceOf('mailer', hostOf(1), { state: 'starting', crashLoop: CRASH }),
   instanceOf('migration', hostOf(0), { state: 'finished' }),
   instanceOf('recommendations-for-new-users', hostOf(2)),

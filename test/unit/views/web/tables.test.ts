@@ -108,6 +108,15 @@ describe('applications', () => {
     });
   });
 
+  it('have the state that `applications` prints, and the resources that are known', () => {
+    const resources = { cpu: 0.25, memoryBytes: 5e7, diskBytes: null, memoryLimitBytes: null };
+    const applications = [instanceOf('api', 'n1', { isReady: false, resources })];
+    const health = healthOverview([report('crit', 'application.state', 'n1/app-api', 'has not been ready for 20 s')]);
+    expect(rowsOf({ ...health, applications })?.['api']?.instances).toEqual([
+      { status: 'crit', host: 'n1', state: 'unready', cpu: 0.25, memoryBytes: 5e7 },
+    ]);
+  });
+
   it('are unknown on a host that could not be read', () => {
     const applications = [instanceOf('api', 'n1', { state: 'unknown' })];
     expect(rowsOf({ ...healthOverview([]), applications })?.['api']?.status).toBe('unknown');
