@@ -28,6 +28,7 @@ export const TIERS: Readonly<Record<Tier, readonly string[]>> = {
     'cli/dashboard-pages',
     'cli/demo-refusals',
     'cli/doctor',
+    'cli/hot-module',
     'cli/monitor',
     'cli/monitor-alerts',
     'cli/monitor-run',

@@ -38,7 +38,8 @@ function publishLayoutOf({ host }: Instance, resolved: ResolvedInstances): SiteL
   const { publish } = resolved.cluster.streaming.calculator;
   if (publish === undefined) return NOTHING;
   const { port, origins, site = '' } = publish;
-  const script = { path: `${hostDirsOf(resolved.cluster, host).conf}/hot.js`, text: readTemplate('jobs/hot.js'), mode: 0o644 };
+  const text = readTemplate('jobs/hot.js').replace('PUBLISH_PORT', String(port));
+  const script = { path: `${hostDirsOf(resolved.cluster, host).conf}/hot.js`, text, mode: 0o644 };
   const peers = instancesOf(resolved, HOT_LIST_JOB).flatMap((other) =>
     other.host.name === host.name ? [] : `${other.host.address}:${port}`,
   );

@@ -156,7 +156,7 @@ final class BatchProcessor {
       if (snapshotDue) ranking = commit(ranking, batchTime);
       else if (changed) store.commitOffsets(batchTime, totals.position(), recordOf(ranking, batchTime));
       else store.publish(recordOf(ranking, batchTime));
-      if (publisher != null) publisher.accept(ranking.toPublicList(batchTime));
+      if (publisher != null) publisher.accept(ranking.toPublicList(batchTime, settings.site));
       LOG.info(ranking.toLogText(batchTime));
     } else store.checkNotFenced();
     status.setSite(totals.arrival.json(), lists.siteJson(ranking));
