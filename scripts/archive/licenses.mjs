@@ -30,7 +30,11 @@ export const jarLicenses = (lockFile) =>
 /** The libraries inside the jobs jars. */
 export function jobsLibraries() {
   const pom = readFileSync(new URL('../../jobs/spark-4/pom.xml', import.meta.url), 'utf8');
-  return [{ name: `org.jsoup:jsoup:${/jsoup<\/artifactId><version>(.+?)</.exec(pom)[1]} (in a renamed package)`, license: 'MIT' }];
+  const library = (group, artifact, license) => {
+    const [, version] = new RegExp(`${artifact}</artifactId><version>(.+?)<`).exec(pom);
+    return { name: `${group}:${artifact}:${version} (in a renamed package)`, license };
+  };
+  return [library('org.jsoup', 'jsoup', 'MIT'), library('org.apache.httpcomponents.core5', 'httpcore5', 'Apache-2.0')];
 }
 
 /** Some packages still have the deprecated `licenses`. */

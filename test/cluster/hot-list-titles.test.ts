@@ -65,7 +65,7 @@ describeGenerations('the hot list of a blog', options, ({ bed, generation, fams,
     await site.start(generation !== KAFKA_4, blogConfig(site.log));
     writeBlog(site.dir);
     for (const page of BLOG_TITLES.keys()) await site.request(`/t/${page}?v=[1-${60 - 4 * page}]`);
-    await site.request('/{,feed,draft,inbox}?v=[1-100]', '-b', 'user=1');
+    await site.request('/{,feed,draft,inbox,tag/linux}?v=[1-100]', '-b', 'user=1');
     await site.request('/t/3-print?v=[30-70]');
     await site.request('/t/12?v=1&n=[1-300]');
     await site.request('/t/11?v=[1-99]', '-H', 'Host: intranet');
@@ -74,6 +74,7 @@ describeGenerations('the hot list of a blog', options, ({ bed, generation, fams,
     expect(Object.fromEntries(leftOut.map(({ page, reason }) => [page, reason]))).toEqual({
       '/': 'the home page',
       '/feed': 'not HTML (application/rss+xml)',
+      '/tag/linux': 'a listing: by its address',
       '/draft': 'noindex',
       '/inbox': 'a login page',
       '/t/3-print': 'counted as /t/3',

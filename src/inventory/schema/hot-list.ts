@@ -63,7 +63,11 @@ export const hotListFields = {
     .optional(),
   pages: z
     .strictObject({
-      include: list(validatePagePattern, 'A pattern.', 'Only pages that match one of these patterns count. `*` stands for any text.'),
+      include: list(
+        validatePagePattern,
+        'A pattern.',
+        'Only pages that match one of these patterns count. `*` stands for any text. With publish.site, they are listed even if they are not articles.',
+      ),
       exclude: list(validatePagePattern, 'A pattern.', 'Pages that match one of these patterns do not count, and are in no list.'),
       hosts: list(validateVirtualHost, 'A host name.', 'Only requests for these virtual hosts count. `*` stands for any text.'),
       parameters: list(

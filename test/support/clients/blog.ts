@@ -31,6 +31,7 @@ export const blogConfig = (log: string): NginxConfig => ({
   http: BLOG_LOG_FORMAT.replace('$remote_addr', '2001:db8::$arg_v'),
   server: `listen ${ADDRESS}; access_log ${log} blog; default_type text/html;
     location = /feed { default_type application/rss+xml; return 200 '<rss><title>Feed</title></rss>'; }
+    location = /tag/linux { return 200 '<title>Linux | Blog</title><a href=/t/0>Three servers</a>'; }
     location = /draft { return 200 '<title>Draft</title><meta name=robots content=noindex>'; }
     location = /inbox { if ($cookie_user) { return 200 '<title>Inbox</title>'; } return 302 /login; }
     location = /login { return 200 '<title>Log in</title><input type=password>'; }`,
@@ -43,7 +44,7 @@ export function writeBlog(dir: string): void {
     `<!doctype html><title>Blog</title><style>${STYLE}</style><aside>${manualBlock('<script')}</aside>`,
   );
   for (const [i, title] of BLOG_TITLES.entries()) {
-    const input = `<meta charset=gbk><title>${title} | Blog</title><meta property="og:title" content="${title}"><link rel=canonical href=/t/${i}>`;
+    const input = `<meta charset=gbk><title>${title} | Blog</title><link rel=canonical href=/t/${i}>`;
     const page = execFileSync('iconv', ['-f', 'UTF-8', '-t', 'GBK'], { input });
     for (const name of [`${i}`, `${i}-print`]) writeFileSync(join(dir, 't', name), page);
   }

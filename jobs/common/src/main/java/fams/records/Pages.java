@@ -18,6 +18,8 @@ public final class Pages {
   private final List<Glob> include;
   /** The patterns of `include` that name the end of a page, such as `/wiki/*.js`, and so mean a page whatever its extension. */
   private final List<Glob> includedEndings;
+  /** The patterns of `include`. Beside others, one that matches every page only lets the remaining pages count. */
+  private final List<Glob> chosen;
   private final List<Glob> exclude;
   private final List<Glob> hosts;
   private final Set<String> parameters;
@@ -29,6 +31,7 @@ public final class Pages {
   Pages(Function<String, List<String>> rules) {
     include = globs(rules.apply("include"));
     includedEndings = globs(rules.apply("include").stream().filter(pattern -> !pattern.endsWith("*")).collect(Collectors.toList()));
+    chosen = globs(rules.apply("include").stream().filter(pattern -> include.size() == 1 || !pattern.matches("/?\\*+")).collect(Collectors.toList()));
     exclude = globs(rules.apply("exclude"));
     hosts = globs(rules.apply("hosts"));
     scriptParameters = new HashSet<>(rules.apply("scriptParameters"));
@@ -66,8 +69,17 @@ public final class Pages {
 
   /** By `exclude` alone. @param address from {@link #addressOf} */
   public boolean excludes(String address) {
+    return matchesAddress(exclude, address);
+  }
+
+  /** Whether `include` names the page, so that it is listed even if it is no article. @param address from {@link #addressOf} */
+  public boolean chooses(String address) {
+    return matchesAddress(chosen, address);
+  }
+
+  private boolean matchesAddress(List<Glob> globs, String address) {
     byte[] bytes = address.getBytes(StandardCharsets.UTF_8);
-    return anyMatches(exclude, bytes) || anyMatches(exclude, pageOf(bytes).getBytes(StandardCharsets.UTF_8));
+    return anyMatches(globs, bytes) || anyMatches(globs, pageOf(bytes).getBytes(StandardCharsets.UTF_8));
   }
 
   /** Spells the path of a URL like that of a page, and keeps its whole query, which may be null. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /** What is known about the site's leading pages, and when to read each again. No lock is held during a request. */
 public final class Site {
@@ -34,6 +35,8 @@ public final class Site {
   private volatile boolean marksRequests;
   /** Of the last maintenance page, or null. It also gives away a page that is read for the first time. */
   private volatile String outageTitle;
+  /** Null after a page has been read. */
+  private SiteTemplate template;
 
   private static final class Entry {
     /** Null until the site has answered. */
@@ -52,8 +55,10 @@ public final class Site {
     this.client = client;
     this.clockMs = clockMs;
     for (String line : saved) {
-      String[] fields = line.split("\t", 6);
-      if (fields.length == 6 && fields[0].equals(origin)) entryOf(fields[5]).page = new SitePage(fields[1], fields[2], fields[3], fields[4]);
+      String[] fields = line.split("\t", 7);
+      if (fields.length < 6 || !fields[0].equals(origin)) continue;
+      // Releases before 0.11.0 saved no signs.
+      entryOf(fields[5]).page = new SitePage(fields[1], fields[2], fields[3], fields[4], fields.length == 7 ? PageSigns.parse(fields[6]) : PageSigns.UNKNOWN);
     }
   }
 
@@ -62,8 +67,28 @@ public final class Site {
     this(origin, new SiteClient(origin, PAUSE_MS, TIMEOUT_MS), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), saved);
   }
 
-  /** Null if the site has not yet answered for the page. */
-  public synchronized SitePage pageAt(String path) {
+  /**
+   * With its own title. Null if the site has not yet answered for the page.
+   * @param isChosen whether the inventory names a path or an address, which then need not be an article
+   */
+  public synchronized SitePage pageAt(String path, Predicate<String> isChosen) {
+    SitePage page = publicPageAt(path);
+    if (page == null || !page.reason.isEmpty()) return page;
+    if (template == null) template = new SiteTemplate(known("/"), publicPages());
+    String reason = isChosen.test(path) || isChosen.test(page.address) ? "" : template.whyNoArticle(page);
+    return reason.isEmpty() ? new SitePage("", page.address, page.canonical, template.titleOf(page), page.signs) : SitePage.leftOut(reason);
+  }
+
+  private Collection<SitePage> publicPages() {
+    Map<String, SitePage> byCanonical = new LinkedHashMap<>();
+    for (String path : entries.keySet()) {
+      SitePage page = publicPageAt(path);
+      if (page != null && page.reason.isEmpty()) byCanonical.put(page.canonical, page);
+    }
+    return byCanonical.values();
+  }
+
+  private SitePage publicPageAt(String path) {
     if (!path.startsWith("/")) return SitePage.leftOut("not a path");
     if (HtmlPage.isHome(path)) return SitePage.leftOut(SitePage.HOME);
     SitePage page = known(path);
@@ -109,7 +134,7 @@ public final class Site {
     int chars = 0;
     for (String path : wanted) {
       if (known(path) == null) continue;
-      String line = origin + '\t' + known(path).toText() + '\t' + path;
+      String line = origin + '\t' + known(path).toText() + '\t' + path + '\t' + known(path).signs.toText();
       chars += line.length();
       if (chars <= MAX_SAVED_CHARS) lines.add(line);
     }
@@ -180,6 +205,7 @@ public final class Site {
   }
 
   private synchronized void record(String path, SitePage page, String failure) {
+    template = null;
     if (page != null) {
       entryOf(path).page = page;
       entryOf(path).answeredMs = clockMs.getAsLong();

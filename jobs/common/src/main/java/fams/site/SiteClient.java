@@ -4,9 +4,10 @@ import fams.records.OwnRequests;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
 import java.net.MalformedURLException;
 import java.net.Proxy;
+import java.net.Socket;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -15,11 +16,26 @@ import java.util.TimerTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.zip.GZIPInputStream;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.apache.hc.core5.http.protocol.HttpCoreContext;
+import org.apache.hc.core5.io.Closer;
 
 /** Requests pages without cookies. Strangers choose the paths, so every request goes to the one origin, within limits. Thread-safe. */
 final class SiteClient {
   private static final int MAX_REDIRECTS = 5;
   private static final int MAX_BODY_BYTES = 1 << 20;
+  private static final Http1Config HEADER_LIMITS = Http1Config.custom().setMaxLineLength(32_768).setMaxHeaderCount(200).build();
 
   private final String origin;
   private final long pauseMs;
@@ -43,96 +59,97 @@ final class SiteClient {
     URL url = resolve(null, origin + encoded(page));
     for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
       if (!originOf(url).equals(origin)) return SitePage.leftOut("redirects to " + originOf(url));
-      HttpURLConnection connection = open(url, isMarked);
+      awaitTurn();
       long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-      TimerTask deadline = disconnectLater(connection);
+      Socket socket = new Socket(Proxy.NO_PROXY);
+      TimerTask deadline = closeLater(socket);
       try {
-        int status = connection.getResponseCode();
-        requireTimeLeft(deadlineNs);
-        String location = connection.getHeaderField("Location");
-        if (status / 100 != 3 || location == null) return pageOf(connection, url, redirects > 0, deadlineNs);
-        // The JDK decodes a header's bytes as ISO 8859-1.
-        url = resolve(url, encoded(location.replaceFirst("#.*", "").getBytes(StandardCharsets.ISO_8859_1)));
+        ClassicHttpResponse response = request(socket, url, isMarked);
+        Header location = response.getFirstHeader("Location");
+        if (response.getCode() / 100 != 3 || location == null) return pageOf(response, url, redirects > 0, page.equals("/"));
+        // A header's bytes are decoded as ISO 8859-1.
+        url = resolve(url, encoded(location.getValue().replaceFirst("#.*", "").getBytes(StandardCharsets.ISO_8859_1)));
       } catch (MalformedURLException e) {
         return SitePage.leftOut("redirects to an invalid address");
-      } catch (IOException | RuntimeException e) {
-        requireTimeLeft(deadlineNs);
-        throw e;
+      } catch (HttpException e) {
+        throw new IOException("the response is invalid: " + e.getMessage(), e);
+      } catch (IOException e) {
+        throw System.nanoTime() - deadlineNs < 0 ? e : new IOException("no complete response within " + timeoutMs / 1000 + " s", e);
       } finally {
         deadline.cancel();
-        connection.disconnect();
+        socket.close();
       }
     }
     return SitePage.leftOut("too many redirects");
   }
 
-  private HttpURLConnection open(URL url, boolean isMarked) throws IOException, InterruptedException {
+  private void awaitTurn() throws InterruptedException {
     turn.lock();
     try {
       Thread.sleep(pauseMs);
     } finally {
       turn.unlock();
     }
-    String target = url.getFile().startsWith("/") ? url.getFile() : '/' + url.getFile();
-    if (isMarked && !target.endsWith(OwnRequests.PARAMETER)) target += (url.getQuery() == null ? '?' : '&') + OwnRequests.PARAMETER;
-    HttpURLConnection connection = (HttpURLConnection) resolve(null, origin + target).openConnection(Proxy.NO_PROXY);
-    connection.setInstanceFollowRedirects(false);
-    connection.setConnectTimeout(timeoutMs);
-    connection.setReadTimeout(timeoutMs);
-    connection.setRequestProperty("User-Agent", OwnRequests.USER_AGENT);
-    connection.setRequestProperty("Accept", "text/html,application/xhtml+xml,*/*;q=0.8");
-    connection.setRequestProperty("Accept-Encoding", "gzip");
-    connection.setRequestProperty("Connection", "close");
-    return connection;
   }
 
-  /** The read timeout does not end a response whose headers trickle. */
-  private TimerTask disconnectLater(HttpURLConnection connection) {
+  /** A read timeout does not end a response that trickles. */
+  private TimerTask closeLater(Socket socket) {
     TimerTask task = new TimerTask() {
       @Override
       public void run() {
-        try {
-          connection.disconnect();
-        } catch (RuntimeException e) {
-          // The reading thread has closed it meanwhile. An exception would end the timer.
-        }
+        Closer.closeQuietly(socket);
       }
     };
-    // Repeated, because the JDK sends a request once more if its connection closes before the response.
-    deadlines.schedule(task, timeoutMs + 10, 500);
+    deadlines.schedule(task, timeoutMs + 10);
     return task;
   }
 
-  private SitePage pageOf(HttpURLConnection connection, URL url, boolean isRedirected, long deadlineNs) throws IOException {
-    int status = connection.getResponseCode();
-    if (status < 200 || status >= 500 || status == 408 || status == 429) throw new IOException("HTTP " + status);
-    if (status != 200) return SitePage.leftOut((status == 404 || status == 410 ? "not found" : "not public") + " (HTTP " + status + ")", status);
-    String contentType = connection.getContentType() == null ? "no type" : connection.getContentType();
-    String type = contentType.split(";", 2)[0].trim().toLowerCase(Locale.ROOT);
-    if (!type.equals("text/html") && !type.equals("application/xhtml+xml")) return SitePage.leftOut("not HTML (" + type + ")");
-    for (int i = 1; connection.getHeaderField(i) != null; i++)
-      if ("X-Robots-Tag".equalsIgnoreCase(connection.getHeaderFieldKey(i)) && HtmlPage.NOINDEX.matcher(connection.getHeaderField(i)).find())
-        return SitePage.leftOut("noindex");
-    return HtmlPage.read(bodyOf(connection, deadlineNs), contentType, url, isRedirected);
+  /** Not with HttpURLConnection, which takes a 103 Early Hints for the response. */
+  private ClassicHttpResponse request(Socket socket, URL url, boolean isMarked) throws IOException, HttpException {
+    String target = url.getFile().startsWith("/") ? url.getFile() : '/' + url.getFile();
+    if (isMarked && !target.endsWith(OwnRequests.PARAMETER)) target += (url.getQuery() == null ? '?' : '&') + OwnRequests.PARAMETER;
+    URL site = resolve(null, origin);
+    ClassicHttpRequest request = new BasicClassicHttpRequest("GET", null, null, target);
+    request.addHeader("Host", site.getAuthority());
+    request.addHeader("User-Agent", OwnRequests.USER_AGENT);
+    request.addHeader("Accept", "text/html,application/xhtml+xml,*/*;q=0.8");
+    request.addHeader("Accept-Encoding", "gzip");
+    request.addHeader("Connection", "close");
+    socket.connect(new InetSocketAddress(site.getHost(), site.getPort() < 0 ? site.getDefaultPort() : site.getPort()));
+    DefaultBHttpClientConnection connection = new DefaultBHttpClientConnection(HEADER_LIMITS);
+    connection.bind(site.getProtocol().equals("https") ? withTls(socket, site.getHost()) : socket);
+    return new HttpRequestExecutor().execute(request, connection, HttpCoreContext.create());
   }
 
-  private byte[] bodyOf(HttpURLConnection connection, long deadlineNs) throws IOException {
-    boolean isCompressed = "gzip".equalsIgnoreCase(connection.getContentEncoding());
+  private static Socket withTls(Socket socket, String host) throws IOException {
+    SSLSocket tls = (SSLSocket) HttpsURLConnection.getDefaultSSLSocketFactory().createSocket(socket, host, socket.getPort(), true);
+    SSLParameters parameters = tls.getSSLParameters();
+    parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    tls.setSSLParameters(parameters);
+    // Left to the first write, a failed handshake would be reported as a closed socket.
+    tls.startHandshake();
+    return tls;
+  }
+
+  private static SitePage pageOf(ClassicHttpResponse response, URL url, boolean isRedirected, boolean isRoot) throws IOException {
+    int status = response.getCode();
+    if (status >= 500 || status == 408 || status == 429) throw new IOException("HTTP " + status);
+    if (status != 200) return SitePage.leftOut((status == 404 || status == 410 ? "not found" : "not public") + " (HTTP " + status + ")", status);
+    HttpEntity entity = response.getEntity();
+    String contentType = entity.getContentType() == null ? "no type" : entity.getContentType();
+    String type = contentType.split(";", 2)[0].trim().toLowerCase(Locale.ROOT);
+    if (!type.equals("text/html") && !type.equals(HtmlPage.XHTML)) return SitePage.leftOut("not HTML (" + type + ")");
+    for (Header robots : response.getHeaders("X-Robots-Tag")) if (HtmlPage.NOINDEX.matcher(robots.getValue()).find()) return SitePage.leftOut("noindex");
+    return HtmlPage.read(bodyOf(entity), contentType, url, isRedirected, isRoot);
+  }
+
+  /** The stream stays open, because closing it would read the rest. */
+  private static byte[] bodyOf(HttpEntity entity) throws IOException {
+    InputStream in = "gzip".equalsIgnoreCase(entity.getContentEncoding()) ? new GZIPInputStream(entity.getContent()) : entity.getContent();
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     byte[] buffer = new byte[8192];
-    try (InputStream in = isCompressed ? new GZIPInputStream(connection.getInputStream()) : connection.getInputStream()) {
-      for (int count = 0; count >= 0 && body.size() < MAX_BODY_BYTES; count = in.read(buffer)) {
-        body.write(buffer, 0, count);
-        requireTimeLeft(deadlineNs);
-      }
-    }
-    requireTimeLeft(deadlineNs);
-    if (!isCompressed && body.size() < Math.min(MAX_BODY_BYTES, connection.getContentLengthLong())) throw new IOException("the response is incomplete");
+    for (int count = 0; count >= 0 && body.size() < MAX_BODY_BYTES; count = in.read(buffer)) body.write(buffer, 0, count);
     return body.toByteArray();
-  }
-
-  private void requireTimeLeft(long deadlineNs) throws IOException {
-    if (System.nanoTime() - deadlineNs >= 0) throw new IOException("no complete response within " + timeoutMs / 1000 + " s");
   }
 
   private static String originOf(URL url) {

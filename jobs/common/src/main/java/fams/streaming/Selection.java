@@ -40,7 +40,7 @@ final class Selection {
         if (byCanonical.size() < top) leftOut.put(ranked.page, "no outside visitor has read it");
         continue;
       }
-      SitePage page = site.pageAt(ranked.page);
+      SitePage page = site.pageAt(ranked.page, rules::chooses);
       boolean mayBeAlias = page != null ? byCanonical.containsKey(page.canonical) : byCanonical.keySet().stream().anyMatch(ranked.page::startsWith);
       if (byCanonical.size() + eligible.size() >= DEPTH * top && !mayBeAlias) continue;
       examinedPages.add(ranked.page);

@@ -7,20 +7,38 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 
 import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import fams.records.Records;
+import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.security.KeyStore;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.zip.GZIPOutputStream;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
 import org.junit.After;
+import org.junit.Rule;
 import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
 
 public class SiteClientTest {
   private static final String FORM = "<form><input type=password></form>";
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
   private final FakeSite site = new FakeSite();
 
   public SiteClientTest() throws IOException {}
@@ -89,6 +107,90 @@ public class SiteClientTest {
     assertEquals("/a 热点镕", outcome(response(200, "<title>热点镕</title>".getBytes("GBK"), "Content-Type", "text/html;charset=GBK")));
     byte[] declared = "<meta http-equiv=Content-Type content='text/html; charset=gb2312'><title>热点镕</title>".getBytes("GBK");
     assertEquals("/a 热点镕", outcome(response(200, declared, "Content-Type", "text/html")));
+  }
+
+  @Test
+  public void decodesAsABrowserDoes() throws Exception {
+    String script = "<script>" + String.join("", Collections.nCopies(2000, "a();")) + "</script>";
+    for (String tag : Arrays.asList("<meta charset=gb2312>", "<meta http-equiv=Content-Type content='text/html; charset=gbk'>"))
+      assertEquals("/a 热点镕", outcome(response(200, (script + tag + "<title>热点镕</title>").getBytes("GBK"), "Content-Type", "text/html")));
+    for (String start : Arrays.asList("\ufeff<meta charset=gbk>", script + "<meta charset=utf-16>", script + "<meta charset=none>"))
+      assertEquals("/a 热点", outcome(html(start + "<title>热点</title>")));
+    assertEquals("/a 热点", outcome(response(200, Records.bytes("<meta charset=gbk><title>热点</title>"), "Content-Type", "text/html; charset=utf-8")));
+    assertEquals("/a 我哋嘅", outcome(response(200, "<title>我哋嘅</title>".getBytes("Big5-HKSCS"), "Content-Type", "text/html; charset=big5")));
+  }
+
+  @Test
+  public void readsXhtmlWithElementsThatCloseThemselves() throws Exception {
+    String page = "<?xml version='1.0' encoding='GBK'?><html xmlns='http://www.w3.org/1999/xhtml'><head><script src='a.js'/><style/><title>热点</title></head></html>";
+    assertEquals("/a 热点", outcome(response(200, page.getBytes("GBK"), "Content-Type", "application/xhtml+xml")));
+  }
+
+  private static String titleFrom(String response) throws Exception {
+    try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"))) {
+      new Thread(() -> {
+        try (Socket socket = server.accept()) {
+          socket.getOutputStream().write(Records.bytes(response));
+          socket.shutdownOutput();
+          while (socket.getInputStream().read() >= 0) continue;
+        } catch (IOException e) {
+          // The client has closed the connection.
+        }
+      }).start();
+      return new SiteClient("http://127.0.0.1:" + server.getLocalPort(), 0, 60_000).read("/a", false).title;
+    }
+  }
+
+  @Test(timeout = 120_000)
+  public void skipsEarlyHintsAndRefusesAnIncompletePage() throws Exception {
+    String hints = "HTTP/1.1 103 Early Hints\r\nLink: </a.css>; rel=preload\r\n\r\n";
+    String head = "HTTP/1.1 200 OK\r\nContent-Type: text/html\r\n";
+    assertEquals("T", titleFrom(hints + hints + head + "Transfer-Encoding: chunked\r\n\r\n10\r\n<title>T</title>\r\n0\r\n\r\n"));
+    for (String response : Arrays.asList(hints, "SSH-2.0\r\n", head + "Content-Length: 99\r\n\r\n<title>T</title>"))
+      assertThrows(response, IOException.class, () -> titleFrom(response));
+  }
+
+  /** Has a new self-signed certificate for the name, and trusts it. */
+  private SSLContext tlsContextFor(String name) throws Exception {
+    File file = new File(folder.newFolder(), "site.p12");
+    String options = "-genkeypair -keyalg EC -storetype PKCS12 -storepass unused -dname CN=site -ext san=" + name + " -keystore";
+    List<String> command = new ArrayList<>(Arrays.asList(options.split(" ")));
+    command.add(0, System.getProperty("java.home") + "/bin/keytool");
+    command.add(file.getPath());
+    assertEquals(0, new ProcessBuilder(command).start().waitFor());
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(new ByteArrayInputStream(Files.readAllBytes(file.toPath())), "unused".toCharArray());
+    KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+    keys.init(store, "unused".toCharArray());
+    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+    trust.init(store);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+    return context;
+  }
+
+  private static String titleOverTls(SSLContext context, boolean isTrusted) throws Exception {
+    HttpsServer server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server.setHttpsConfigurator(new HttpsConfigurator(context));
+    server.createContext("/", html("<title>T</title>"));
+    server.start();
+    SSLSocketFactory original = HttpsURLConnection.getDefaultSSLSocketFactory();
+    try {
+      if (isTrusted) HttpsURLConnection.setDefaultSSLSocketFactory(context.getSocketFactory());
+      return new SiteClient("https://127.0.0.1:" + server.getAddress().getPort(), 0, 60_000).read("/a", false).title;
+    } finally {
+      HttpsURLConnection.setDefaultSSLSocketFactory(original);
+      server.stop(0);
+    }
+  }
+
+  @Test(timeout = 120_000)
+  public void needsATrustedCertificateForItsHost() throws Exception {
+    SSLContext own = tlsContextFor("ip:127.0.0.1");
+    SSLContext other = tlsContextFor("dns:example.com");
+    assertEquals("T", titleOverTls(own, true));
+    assertThrows(SSLException.class, () -> titleOverTls(own, false));
+    assertThrows(SSLException.class, () -> titleOverTls(other, true));
   }
 
   @Test
