@@ -53,9 +53,10 @@ export interface KafkaAdmin {
   /**
    * Fetches and decompresses records from an offset on, as a read_committed consumer sees them.
    * @param maxBytes response size limit; a larger record is fetched on its own
+   * @param containing records without these bytes may be left out, which is much faster than decoding them
    * @throws AppError if the offset is out of range, among other failures
    */
-  fetch(partition: PartitionId, from: number, maxBytes: number): Promise<FetchedRecords>;
+  fetch(partition: PartitionId, from: number, maxBytes: number, containing?: Buffer): Promise<FetchedRecords>;
   /** @returns false if another reassignment is in progress; only one request runs at a time */
   reassignPartitions(reassignments: readonly Reassignment[]): Promise<boolean>;
   /** @returns false if another election is in progress */

@@ -40,7 +40,7 @@ export default class TopicsTail extends BaseCommand<typeof TopicsTail, TopicTail
       helpValue: 'N,',
       summary: 'Read only these partitions.',
     }),
-    grep: Flags.string({ helpValue: 'TEXT', summary: 'Print only records whose key or value contains this text.' }),
+    grep: Flags.string({ helpValue: 'TEXT', summary: 'Print only records whose key, value or headers contain this text.' }),
     follow: Flags.boolean({ char: 'f', summary: 'Stream new records until Ctrl-C.' }),
     'schema-registry': Flags.string({
       helpValue: 'URL',

@@ -17,6 +17,7 @@ import {
   readLastRecords,
   readOffsetRange,
   searchPartitionBackwards,
+  storedPartOf,
   type PartitionReader,
   type PartitionSearchState,
   type RecordQuery,
@@ -36,7 +37,7 @@ export interface TopicTailOptions extends FlowOptions, SchemaRegistryOptions {
   readonly count: number | null;
   /** Empty for all partitions. */
   readonly partitions: readonly number[];
-  /** Print only records whose key or value contains this text. */
+  /** Print only records whose key, value or headers contain this text. */
   readonly grep: string | null;
   readonly follow: boolean;
   readonly lineOf: (partition: number, record: FetchedRecord) => string;
@@ -52,7 +53,7 @@ const DEFAULT_COUNT = 10;
 const POLL_MS = 500;
 /** Initial number of offsets to search for matches; doubles with each pass. */
 const INITIAL_SEARCH_WINDOW = 2000;
-const MAX_SEARCH_WINDOW = 128_000;
+const MAX_SEARCH_WINDOW = 2_048_000;
 /** Maximum number of partitions for which the result of a timestamp lookup is shown. */
 const MAX_TIME_NOTES = 3;
 
@@ -100,7 +101,9 @@ class TopicTail {
   async useSchemaRegistry(): Promise<void> {
     const env = secretsOf(this.kafka.cluster, this.options.env);
     const decoder = await recordDecoderFor(this.kafka.cluster.schemaRegistry, { ...this.options, env }, this.noteUnreadable);
-    this.reader = { ...this.reader, decode: decoder?.decode.bind(decoder) };
+    const { grep } = this.options;
+    const containing = grep === null || decoder !== null ? undefined : storedPartOf(grep);
+    this.reader = { ...this.reader, containing, decode: decoder?.decode.bind(decoder) };
   }
 
   /** Returns the selected, readable partitions with their current offsets. Reading stops at these end offsets. */

@@ -22,7 +22,7 @@ let view = new DataView(work.buffer);
 export const decompressLz4 = (bytes: Buffer, maxBytes: number): Buffer => Buffer.from(decompressLz4Transiently(bytes, maxBytes));
 
 /** The result is valid only until the next frame is decompressed. */
-function decompressLz4Transiently(bytes: Buffer, maxBytes: number): Buffer {
+export function decompressLz4Transiently(bytes: Buffer, maxBytes: number): Buffer {
   if (work.length > MAX_KEPT_BYTES) work = Buffer.alloc(0);
   const [flags = 0, sizes = 0] = bytes.subarray(4, 6);
   if (bytes.length < 7 || bytes.readUInt32LE() !== MAGIC) throw new MalformedDataError('not an LZ4 frame');

@@ -28,7 +28,8 @@ function decompressBlock(block: Buffer, maxBytes: number): Buffer {
   const length = uncompressedLengthOf(block);
   if (length > maxBytes) throw decompressionLimitError(maxBytes);
   uncompress ??= snappyUncompressor();
-  return Buffer.from(uncompress(block, length));
+  const { buffer, byteOffset, byteLength } = uncompress(block, length);
+  return Buffer.from(buffer, byteOffset, byteLength);
 }
 
 /** A block starts with its uncompressed length as an unsigned varint. */

@@ -2,6 +2,7 @@
 //
 // Frame => magic descriptor window ..   magic => 4 bytes   descriptor, window => INT8; a single-segment frame has no window
 import { Decompress } from 'fzstd';
+import type { ZSTDDecoder } from 'zstddec';
 import { decompressionLimitError } from './too-large.js';
 
 const MAGIC = Buffer.from('28b52ffd', 'hex');
@@ -14,8 +15,28 @@ const SMALL_WINDOW = { bytes: 128 << 10, code: 0x38 };
 /** The window of the highest compression level, and the limit of the reference decoder. */
 const MAX_WINDOW_BYTES = 128 << 20;
 
+/** Loading the WebAssembly decoder takes about as long as decoding this much input without it. */
+const BULK_BYTES = 256 << 10;
+const MAX_WASM_BYTES = 16 << 20;
+let inputBytes = 0;
+let loading: Promise<void> | undefined;
+let wasm: ZSTDDecoder | undefined;
+
+/** The reference decoder is five times as fast as fzstd. But it starts asynchronously, and does not report why a frame is invalid. */
+export const loadWasmDecoder = (): Promise<void> =>
+  (loading ??= import('zstddec').then(async ({ ZSTDDecoder }) => {
+    const decoder = new ZSTDDecoder();
+    await decoder.init();
+    wasm = decoder;
+  }));
+
 export function decompressZstd(bytes: Buffer, maxBytes: number): Buffer {
   if (largestAllocation(bytes) > Math.max(maxBytes, MAX_WINDOW_BYTES)) throw decompressionLimitError(maxBytes);
+  inputBytes += bytes.length;
+  if (inputBytes > BULK_BYTES && loading === undefined) loadWasmDecoder().catch(() => undefined);
+  // The result is empty after an error, as for too much output.
+  const fast = bytes.length > MAX_WASM_BYTES ? undefined : wasm?.decode(bytes, Math.min(maxBytes, MAX_WASM_BYTES));
+  if (fast !== undefined && fast.length > 0) return Buffer.from(fast.buffer, fast.byteOffset, fast.length);
   const small = withSmallWindow(bytes);
   const data = (small === null ? null : decode(small, Math.min(maxBytes, SMALL_WINDOW.bytes))) ?? decode(bytes, maxBytes);
   if (data === null) throw decompressionLimitError(maxBytes);

@@ -6,10 +6,10 @@
 //   batchLength, partitionLeaderEpoch, lastOffsetDelta, baseSequence => INT32   crc => UINT32, CRC-32C of the remaining fields
 // Record => length attributes timestampDelta offsetDelta key value [Header]   lengths and deltas are varints
 // Header => key value
-import { gunzipSync } from 'node:zlib';
 import type { FetchedRecord } from '../../model/kafka-admin.js';
 import { MalformedDataError } from '../bytes.js';
-import { decompressLz4 } from '../compression/lz4.js';
+import { decompressGzip } from '../compression/gzip.js';
+import { decompressLz4, decompressLz4Transiently } from '../compression/lz4.js';
 import { decompressSnappy } from '../compression/snappy.js';
 import { decompressZstd } from '../compression/zstd.js';
 import { crc32c, shiftCrc32c, viewOf } from '../crc.js';
@@ -40,13 +40,11 @@ const DELETE_HORIZON = 0x40;
 /** Guards against decompression bombs: 1 MB can expand to 1 GB of zeros. */
 const MAX_DECOMPRESSED_BYTES = 128 << 20;
 
-const DECOMPRESSORS: readonly ((bytes: Buffer) => Buffer)[] = [
-  (bytes) => bytes,
-  (bytes) => gunzipSync(bytes, { maxOutputLength: MAX_DECOMPRESSED_BYTES }),
-  (bytes) => decompressSnappy(bytes, MAX_DECOMPRESSED_BYTES),
-  (bytes) => decompressLz4(bytes, MAX_DECOMPRESSED_BYTES),
-  (bytes) => decompressZstd(bytes, MAX_DECOMPRESSED_BYTES),
-];
+type Decompress = (bytes: Buffer, maxBytes: number) => Buffer;
+
+const DECOMPRESSORS: readonly Decompress[] = [(bytes) => bytes, decompressGzip, decompressSnappy, decompressLz4, decompressZstd];
+/** Their output may be overwritten by the next call. */
+const TRANSIENT_DECOMPRESSORS = DECOMPRESSORS.map((one) => (one === decompressLz4 ? decompressLz4Transiently : one));
 
 export interface BatchHeader {
   readonly baseOffset: number;
@@ -155,10 +153,10 @@ export class RecordCursor extends FieldReader {
   private seen = 0;
 
   /** This and all methods throw if the batch is malformed. */
-  constructor(batch: Buffer) {
+  constructor(batch: Buffer, decompressors = DECOMPRESSORS) {
     const { baseOffset, count, maxTime } = batchHeaderOf(batch);
     const attributes = batch.readInt16BE(AT.attributes);
-    const bytes = DECOMPRESSORS[attributes & CODEC_MASK]?.(batch.subarray(BATCH_HEADER_BYTES));
+    const bytes = decompressors[attributes & CODEC_MASK]?.(batch.subarray(BATCH_HEADER_BYTES), MAX_DECOMPRESSED_BYTES);
     if (bytes === undefined) throw new MalformedDataError(`unknown compression codec ${attributes & CODEC_MASK}`);
     if (count < 0 || count > bytes.length) throw new MalformedDataError('invalid record count');
     super(bytes);
@@ -188,6 +186,13 @@ export class RecordCursor extends FieldReader {
     return true;
   }
 
+  /** Moves to the next record in which `text` occurs, possibly across two of its fields. @returns false if there is none */
+  advanceTo(text: Buffer): boolean {
+    const found = this.bytes.indexOf(text, this.contentEnd);
+    while (found >= 0 && this.advance()) if (found < this.contentEnd) return true;
+    return false;
+  }
+
   toRawRecord(): RawRecord {
     return { offset: this.offset, time: this.time, content: this.bytes.subarray(this.contentStart, this.contentEnd) };
   }
@@ -209,6 +214,16 @@ export class RecordCursor extends FieldReader {
 export function rawRecordsOf(batch: Buffer): RawRecord[] {
   const records: RawRecord[] = [];
   for (const cursor = new RecordCursor(batch); cursor.advance();) records.push(cursor.toRawRecord());
+  return records;
+}
+
+/** Searches the batch as a whole, so it may return some other records too. @throws Error if the batch is malformed */
+export function rawRecordsContaining(batch: Buffer, text: Buffer): RawRecord[] {
+  const records: RawRecord[] = [];
+  for (const cursor = new RecordCursor(batch, TRANSIENT_DECOMPRESSORS); cursor.advanceTo(text);) {
+    const { offset, time, content } = cursor.toRawRecord();
+    records.push({ offset, time, content: Buffer.from(content) });
+  }
   return records;
 }
 

@@ -9,6 +9,7 @@ import {
   decodeContent,
   hasValidCrc,
   isFormatV2,
+  rawRecordsContaining,
   rawRecordsOf,
   splitBatches,
   TRANSACTIONAL,
@@ -27,8 +28,11 @@ export interface AbortedTransaction {
   readonly firstOffset: number;
 }
 
-/** Ignores a truncated final batch and `aborted` transactions. Throws MalformedDataError if the next batch cannot be located. */
-export function decodeRecordBatches(bytes: Buffer, aborted: readonly AbortedTransaction[] = []): DecodedRecordBatches {
+/**
+ * Ignores a truncated final batch and `aborted` transactions. Throws MalformedDataError if the next batch cannot be located.
+ * @param containing records without these bytes may be left out
+ */
+export function decodeRecordBatches(bytes: Buffer, aborted: readonly AbortedTransaction[] = [], containing?: Buffer): DecodedRecordBatches {
   const isVisible = abortedBatchFilter(aborted);
   const records: FetchedRecord[] = [];
   const unreadable: UnreadableRecord[] = [];
@@ -39,7 +43,7 @@ export function decodeRecordBatches(bytes: Buffer, aborted: readonly AbortedTran
     if (!Number.isSafeInteger(lastOffset)) throw new MalformedDataError(`invalid offset ${lastOffset}`);
     try {
       if (!isFormatV2(batch)) throw new MalformedDataError(`record batch format v${batch.readInt8(AT.magic)} is not supported by Kafka 4`);
-      if (isVisible(batch, lastOffset)) for (const record of recordsOf(batch)) records.push(record);
+      if (isVisible(batch, lastOffset)) for (const record of recordsOf(batch, containing)) records.push(record);
     } catch (error) {
       unreadable.push({
         offset: lastOffset,
@@ -52,10 +56,10 @@ export function decodeRecordBatches(bytes: Buffer, aborted: readonly AbortedTran
   return { records, unreadable, next };
 }
 
-function recordsOf(batch: Buffer): readonly FetchedRecord[] {
+function recordsOf(batch: Buffer, containing: Buffer | undefined): readonly FetchedRecord[] {
   if (!hasValidCrc(batch)) throw new MalformedDataError('CRC mismatch');
   if (startsWithTransactionMarker(batch)) return [];
-  return rawRecordsOf(batch).map(({ offset, time, content }) => {
+  return (containing === undefined ? rawRecordsOf(batch) : rawRecordsContaining(batch, containing)).map(({ offset, time, content }) => {
     const { key, value, headers } = decodeContent(content);
     return { offset, key, value, headers, time: time < 0 ? null : time };
   });

@@ -2,6 +2,7 @@
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { containsText, storedPartOf } from '../../../src/flows/topics/tail/read-records.js';
 import { MalformedDataError } from '../../../src/wire/bytes.js';
 import { crc32c } from '../../../src/wire/crc.js';
 import { readMessageSet, toMessage } from '../../../src/wire/kafka-0.8/messages/message-set.js';
@@ -64,6 +65,7 @@ function allowClearError(work: () => void): void {
 function readBatches(bytes: Buffer): void {
   try {
     expect(countValues(decodeRecordBatches(bytes, [{ producerId: -1, firstOffset: 6 }]))).toBeLessThan(8 * bytes.length + 50);
+    expect(countValues(decodeRecordBatches(bytes, [], Buffer.from('a')))).toBeLessThan(8 * bytes.length + 50);
   } catch (error) {
     if (!(error instanceof MalformedDataError)) throw error;
   }
@@ -72,12 +74,25 @@ function readBatches(bytes: Buffer): void {
   });
 }
 
+/** Parts of the records as they are printed, and texts that no record has. */
+const SEARCHES = SAMPLES.flat()
+  .flatMap(({ key, value, headers }) => [String(key), String(value), ...headers.map((one) => `${one.key}=${String(one.value ?? '')}`)])
+  .flatMap((text) => [text, text.slice(1, 3), text.slice(-1), `${text}?`]);
+
 describe.each(CODECS)('record batches with %s', (_name, codec, compress) => {
   const payloadOf = (batch: Buffer): Buffer => batch.subarray(BATCH_HEADER_BYTES);
   const batches = BATCHES.map((batch) => withPayload(batch, codec, compress(payloadOf(batch))));
 
   it('are read as written', () => {
     expect(batches.map((batch) => decodeRecordBatches(batch).records)).toEqual(SAMPLES);
+  });
+
+  it('are searched as a whole with the same result as record by record', () => {
+    for (const text of SEARCHES) {
+      const { records } = decodeRecordBatches(Buffer.concat(batches), [], storedPartOf(text));
+      expect(records.filter(containsText(text)), text).toEqual(SAMPLES.flat().filter(containsText(text)));
+    }
+    expect(decodeRecordBatches(Buffer.concat(batches), [], Buffer.from('in no record')).records).toEqual([]);
   });
 
   it('yield records or a clear error if the batch is corrupted', () => {
@@ -105,3 +120,14 @@ it.each(CODECS.filter(([, codec]) => codec >= 1 && codec <= 3))(
     });
   },
 );
+
+it.each(CODECS.filter(([, codec]) => codec <= 3))('a message set with %s is searched as a whole', (_name, codec, compress) => {
+  const sets = SAMPLES.map(messageSet);
+  const bytes = Buffer.concat(
+    sets.flatMap((set) => [set, codec === 0 ? set : messageBytes({ offset: 9, key: null, value: compress(set) }, codec)]),
+  );
+  const read = (containing?: Buffer) => readMessageSet(bytes, { containing }).messages.map((one) => ({ ...toMessage(one), time: null }));
+  const all = read();
+  for (const text of SEARCHES) expect(read(storedPartOf(text)).filter(containsText(text)), text).toEqual(all.filter(containsText(text)));
+  expect(read(Buffer.from('in no record'))).toEqual([]);
+});

@@ -17,11 +17,11 @@ export function createPrefetchingFetch(fetch: Fetch, starts: readonly FetchStart
   const queue = [...starts];
   const inFlight = new Map<string, Promise<FetchedRecords>>();
   const keyOf = ({ partition, from }: FetchStart): string => `${partitionName(partition)} ${from}`;
-  return (partition, from, bytes) => {
+  return (partition, from, bytes, containing) => {
     while (inFlight.size < MAX_PREFETCHED) {
       const start = queue.shift();
       if (start === undefined) break;
-      const response = fetch(start.partition, start.from, maxBytes);
+      const response = fetch(start.partition, start.from, maxBytes, containing);
       // Avoid an unhandled rejection; the caller that awaits this fetch still gets the error.
       response.catch(() => undefined);
       inFlight.set(keyOf(start), response);
@@ -29,6 +29,6 @@ export function createPrefetchingFetch(fetch: Fetch, starts: readonly FetchStart
     const key = keyOf({ partition, from });
     const response = inFlight.get(key);
     inFlight.delete(key);
-    return response ?? fetch(partition, from, bytes);
+    return response ?? fetch(partition, from, bytes, containing);
   };
 }

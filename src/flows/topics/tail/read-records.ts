@@ -1,5 +1,5 @@
 // Reads a partition forwards, or searches it backwards for the newest matches. Unreadable records are reported and skipped.
-import type { FetchedRecord, KafkaAdmin } from '../../../model/kafka-admin.js';
+import type { FetchedRecord, FetchedRecords, KafkaAdmin } from '../../../model/kafka-admin.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import { readRange } from '../../../model/read-range.js';
 import { mapInParallel } from '../../../util/collections.js';
@@ -8,24 +8,47 @@ export interface PartitionReader {
   readonly admin: Pick<KafkaAdmin, 'fetch'>;
   readonly onUnreadable: (text: string) => void;
   readonly decode?: ((record: FetchedRecord) => Promise<FetchedRecord>) | undefined;
+  /** Records without these bytes may be skipped. */
+  readonly containing?: Buffer | undefined;
 }
 
 /** Fetch size: several thousand typical records, yet small enough for a slow connection. */
 export const FETCH_MAX_BYTES = 1 << 20;
+const MAX_SEARCH_FETCH_BYTES = 8 << 20;
+const QUICK_FETCH_MS = 500;
+
+/** A search needs few of the records, so its fetches grow while they are quick and far from `to`. */
+function searchingFetch(
+  { admin, containing }: PartitionReader,
+  partition: PartitionId,
+  to: number,
+): (at: number) => Promise<FetchedRecords> {
+  let bytes = FETCH_MAX_BYTES;
+  return async (at) => {
+    const began = performance.now();
+    const fetched = await admin.fetch(partition, at, bytes, containing);
+    const remaining = Math.ceil((bytes * (to - fetched.next)) / Math.max(1, fetched.next - at));
+    const next = performance.now() - began < QUICK_FETCH_MS ? 2 * bytes : bytes >> 1;
+    bytes = Math.max(FETCH_MAX_BYTES, Math.min(next, remaining, MAX_SEARCH_FETCH_BYTES));
+    return fetched;
+  };
+}
 
 /**
  * `to` is exclusive. `onRecords` gets batches in order and returns false to stop. Returns the offset at which reading stopped.
  * @throws AppError if the partition cannot be read
  */
 export async function readOffsetRange(
-  { admin, onUnreadable, decode }: PartitionReader,
+  reader: PartitionReader,
   partition: PartitionId,
   from: number,
   to: number,
   onRecords: (records: readonly FetchedRecord[]) => boolean,
 ): Promise<number> {
+  const { admin, onUnreadable, decode, containing } = reader;
   const name = partitionName(partition);
-  const fetch = (at: number) => admin.fetch(partition, at, FETCH_MAX_BYTES);
+  const fetch =
+    containing === undefined ? (at: number) => admin.fetch(partition, at, FETCH_MAX_BYTES) : searchingFetch(reader, partition, to);
   let reached = from;
   for await (const { records, unreadable, next } of readRange({ name, from, to, fetch, mayEndEarly: true })) {
     for (const { offset, reason } of unreadable)
@@ -58,15 +81,20 @@ export interface RecordQuery {
   readonly lineOf: (partition: number, record: FetchedRecord) => string;
 }
 
-/** Whether the key or the value contains the text, as it is printed. */
+/** Whether the key, the value or a header contains the text, as it is printed. */
 export function containsText(text: string): RecordQuery['matches'] {
   const bytes = Buffer.from(text);
   return (record) =>
     (['key', 'value'] as const).some((part) => {
       const decoded = record.decoded?.[part];
       return decoded && 'json' in decoded ? decoded.json.includes(text) : record[part]?.includes(bytes) === true;
-    });
+    }) ||
+    (record.headers ?? []).some(({ key, value }) => Buffer.concat([Buffer.from(`${key}=`), value ?? Buffer.alloc(0)]).includes(bytes));
 }
+
+/** Bytes that every undecoded record has if it contains the text. The = of a header is printed, but not stored. */
+export const storedPartOf = (text: string): Buffer =>
+  Buffer.from(text.split('=').reduce((longest, part) => (part.length >= longest.length ? part : longest)));
 
 export async function searchPartitionBackwards(
   reader: PartitionReader,

@@ -76,7 +76,7 @@ export const kraftAdminFactory =
       ...offsets,
       compareReplicas: (metadata) => compareKraftReplicas(context, offsets, metadata),
       compareReplicaFiles: () => compareReplicaFiles(context),
-      fetch: (partition, from, maxBytes) => fetchRecords(leaders, context, partition, from, maxBytes),
+      fetch: (partition, from, maxBytes, containing) => fetchRecords(leaders, context, partition, from, maxBytes, { containing }),
       reassignPartitions: (moves) => withAnyBroker(context, (broker) => startReassignments(broker, moves)),
       electPreferred: async (partitions) => {
         await withAnyBroker(context, (broker) => electPreferredLeaders(broker, partitions));

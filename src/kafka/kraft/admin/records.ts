@@ -218,6 +218,11 @@ export function findTransactionMarkers(
   });
 }
 
+interface FetchOptions {
+  readonly isolation?: 'read_committed' | 'read_uncommitted';
+  readonly containing?: Buffer | undefined;
+}
+
 /** @throws AppError WIRE_FAILED */
 export async function fetchRecords(
   leaders: LeaderRouter,
@@ -225,7 +230,7 @@ export async function fetchRecords(
   partition: PartitionId,
   from: number,
   maxBytes: number,
-  isolation: 'read_committed' | 'read_uncommitted' = 'read_committed',
+  { isolation = 'read_committed', containing }: FetchOptions = {},
 ): Promise<FetchedRecords> {
   const name = partitionName(partition);
   const responses = await leaders.request([partition], async (id) => {
@@ -241,15 +246,15 @@ export async function fetchRecords(
   if (protocolErrorName(errorCode) === 'OFFSET_OUT_OF_RANGE')
     throw fetchError(name, `offset ${from} is out of range`, 'Choose an offset in the range that "fams-ops topics show" prints.');
   if (errorCode !== 0) throw fetchError(name, `its leader returned ${protocolErrorName(errorCode)}`, 'See "fams-ops logs kafka".');
-  const { next, ...read } = batchesOf(name, response.value);
+  const { next, ...read } = batchesOf(name, response.value, containing);
   // The first batch can contain records before the requested offset.
   const records = read.records.filter(({ offset }) => offset >= from);
   return { ...read, records, next: Math.max(from, next ?? from), end: lastStableOffset };
 }
 
-function batchesOf(name: string, { records, abortedTransactions }: PartitionFetchResult): DecodedRecordBatches {
+function batchesOf(name: string, { records, abortedTransactions }: PartitionFetchResult, containing?: Buffer): DecodedRecordBatches {
   try {
-    return decodeRecordBatches(records ?? Buffer.alloc(0), abortedTransactions ?? []);
+    return decodeRecordBatches(records ?? Buffer.alloc(0), abortedTransactions ?? [], containing);
   } catch (error) {
     throw fetchError(name, `its log is corrupt: ${errorMessageOf(error)}`, 'See "fams-ops logs kafka".');
   }

@@ -38,7 +38,8 @@ export async function addEmptyGroupCommitTimes(
   const ids = logs.map(({ id }) => id);
   const bounds = Promise.all([readOffsets(leaders, context, ids, 'first'), readOffsets(leaders, context, ids, 'end')]);
   // Read uncommitted, so that another group's open transaction does not hide later commits.
-  const fetch: KafkaAdmin['fetch'] = (id, from, maxBytes) => fetchRecords(leaders, context, id, from, maxBytes, 'read_uncommitted');
+  const fetch: KafkaAdmin['fetch'] = (id, from, maxBytes) =>
+    fetchRecords(leaders, context, id, from, maxBytes, { isolation: 'read_uncommitted' });
   const searched = await Promise.all(
     logs.map(async ({ id, groupsInLog }) => {
       const search = async (): Promise<readonly GroupWithOffsets[] | null> => {

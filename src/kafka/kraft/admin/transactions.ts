@@ -17,7 +17,8 @@ export const transactionAdmin = (leaders: LeaderRouter, context: AdminContext): 
   open: (partitions) => readOpenTransactions(leaders, context, partitions),
   stableOffsets: (partitions) => readOffsets(leaders, context, partitions, 'stable'),
   markersAt: (offsets) => findTransactionMarkers(leaders, context, offsets),
-  fetchUncommitted: (partition, from, maxBytes) => fetchRecords(leaders, context, partition, from, maxBytes, 'read_uncommitted'),
+  fetchUncommitted: (partition, from, maxBytes) =>
+    fetchRecords(leaders, context, partition, from, maxBytes, { isolation: 'read_uncommitted' }),
 });
 
 /** The first offset of a producer's open transaction in one partition. */

@@ -70,7 +70,7 @@ export const zkAdminFactory: KafkaAdminFactory = (resolved, live, deadlineMs = R
     listOffsets,
     compareReplicas: (metadata) => compareZkReplicas(context, metadata),
     offsetsForTime: (partitions, time) => readOffsetBoundsAtTime(leaders, context, partitions, time),
-    fetch: (partition, from, maxBytes) => fetchRecords(leaders, context, partition, from, maxBytes),
+    fetch: (partition, from, maxBytes, containing) => fetchRecords(leaders, context, partition, from, maxBytes, containing),
     reassignPartitions: (reassignments) => {
       const partitions = reassignments.map(({ topic, partition, to }) => ({ topic, partition, replicas: to }));
       return inSession(createAdminRequest('reassign_partitions', partitions));

@@ -81,12 +81,10 @@ export async function fetchRecords(
   partition: PartitionId,
   from: number,
   maxBytes: number,
+  containing?: Buffer,
 ): Promise<FetchedRecords> {
-  const { messages, unreadable, next, end } = await fetchMessageSet(
-    leaders,
-    context,
-    { ...partition, from, maxBytes },
-    readMessageSet,
+  const { messages, unreadable, next, end } = await fetchMessageSet(leaders, context, { ...partition, from, maxBytes }, (set) =>
+    readMessageSet(set, { containing }),
   ).catch((error: unknown) => {
     throw error instanceof MalformedDataError ? readError(partitionName(partition), error.message, 'Check "fams-ops logs kafka".') : error;
   });

@@ -10,7 +10,7 @@ import { copyBytes, MalformedDataError } from '../../bytes.js';
 import { messageCrc, viewOf } from '../../crc.js';
 import { describeConnectionError } from '../../dial.js';
 import { sumOf } from '../../../util/collections.js';
-import { gunzipSync } from 'node:zlib';
+import { decompressGzip } from '../../compression/gzip.js';
 import { decompressLz4 } from '../../compression/lz4.js';
 import { decompressSnappy } from '../../compression/snappy.js';
 
@@ -85,17 +85,29 @@ const LOG_APPEND_TIME = 0x08;
 /** Guards against decompression bombs: 1 MB can expand to 1 GB of zeros. */
 const MAX_DECOMPRESSED_BYTES = 128 << 20;
 
-/** Throws MalformedDataError if the next message cannot be located. @param inner inside a compressed message, which cannot nest */
-export function readMessageSet(set: Buffer, inner = false): MessageSet {
+interface ScanOptions {
+  /** Inside a compressed message, which cannot nest. */
+  readonly inner?: boolean;
+  /** Messages without these bytes may be left out. */
+  readonly containing?: Buffer | undefined;
+}
+
+/** Throws MalformedDataError if the next message cannot be located. */
+export function readMessageSet(set: Buffer, options: ScanOptions = {}): MessageSet {
   const messages: StoredMessage[] = [];
-  return { ...scanMessageSet(set, (message) => messages.push(message), inner), messages };
+  return { ...scanMessageSet(set, (message) => messages.push(message), options), messages };
 }
 
 /** Like `readMessageSet`, but calls `visit` for each message instead of collecting them, which reduces garbage collection. */
-export function scanMessageSet(set: Buffer, visit: (message: StoredMessage) => void, inner = false): MessageSetSummary {
+export function scanMessageSet(
+  set: Buffer,
+  visit: (message: StoredMessage) => void,
+  { inner = false, containing }: ScanOptions = {},
+): MessageSetSummary {
   const view = viewOf(set);
   const unreadable: UnreadableMessage[] = [];
   let next: number | null = null;
+  let found = 0;
   for (let at = 0; at + LOG_OVERHEAD <= set.length;) {
     const offset = view.getInt32(at) * 2 ** 32 + view.getUint32(at + 4);
     const size = view.getInt32(at + 8);
@@ -108,9 +120,11 @@ export function scanMessageSet(set: Buffer, visit: (message: StoredMessage) => v
     try {
       const message = locateMessage(offset, view, start, at);
       const attributes = view.getUint8(start + CRC_BYTES + 1);
-      if ((attributes & CODEC_MASK) === 0) visit(message);
-      else if (inner) throw new MalformedDataError('nested compression is not allowed');
-      else for (const one of innerMessagesOf(message, view.getUint8(start + CRC_BYTES), attributes)) visit(one);
+      if ((attributes & CODEC_MASK) === 0) {
+        if (containing !== undefined && found >= 0 && found < start) found = set.indexOf(containing, start);
+        if (found >= 0 && found < at) visit(message);
+      } else if (inner) throw new MalformedDataError('nested compression is not allowed');
+      else for (const one of innerMessagesOf(message, view.getUint8(start + CRC_BYTES), attributes, containing)) visit(one);
     } catch (error) {
       unreadable.push({ offset, reason: describeConnectionError(error) });
     }
@@ -137,9 +151,10 @@ function lengthBefore(view: DataView, at: number, end: number): number {
   return length;
 }
 
-function innerMessagesOf(wrapper: StoredMessage, magic: number, attributes: number): readonly StoredMessage[] {
+function innerMessagesOf(wrapper: StoredMessage, magic: number, attributes: number, containing?: Buffer): readonly StoredMessage[] {
   const set = decompress(attributes & CODEC_MASK, toMessage(wrapper).value ?? Buffer.alloc(0), MAX_DECOMPRESSED_BYTES);
-  const { messages, unreadable, truncated } = readMessageSet(set, true);
+  if (containing !== undefined && !set.includes(containing)) return [];
+  const { messages, unreadable, truncated } = readMessageSet(set, { inner: true, containing: magic === 0 ? containing : undefined });
   if (truncated !== null) throw new MalformedDataError('the compressed message set is truncated');
   const [first] = unreadable;
   if (first !== undefined) throw new MalformedDataError(`in the compressed message set: ${first.reason}`);
@@ -196,7 +211,7 @@ export function writeMessageSet(messages: readonly Omit<KafkaMessage, 'offset'>[
 
 /** Keyed by the codec id in the low bits of a message's attributes. */
 const CODECS: Readonly<Record<number, (bytes: Buffer, maxBytes: number) => Buffer>> = {
-  1: (bytes, maxOutputLength) => gunzipSync(bytes, { maxOutputLength }),
+  1: decompressGzip,
   2: decompressSnappy,
   3: decompressLz4,
 };

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { noRecordsMessage } from '../../../../src/flows/topics/tail/notes.js';
 import {
+  containsText,
   readLastRecords,
   readOffsetRange,
   searchPartitionBackwards,
@@ -106,4 +107,9 @@ it('calls a topic empty only if every partition was read', () => {
   expect(noRecordsMessage('t', { read: 3, whole: true })).toBe('Topic t is empty.');
   expect(noRecordsMessage('t', { read: 2, whole: false })).toBe('The other partitions of t are empty.');
   expect(noRecordsMessage('t', { read: 0, whole: false })).toBe('Could not determine whether t has records.');
+});
+
+it('matches a header by its key, its value, or both as they are printed', () => {
+  const record = { offset: 0, time: null, key: null, value: null, headers: [{ key: 'trace', value: Buffer.from('a1') }] };
+  expect(['race', 'a1', 'trace=a1', 'tracea1', 'b2'].map((text) => containsText(text)(record))).toEqual([true, true, true, false, false]);
 });
