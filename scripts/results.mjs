@@ -819,6 +819,12 @@ export const RESULTS = {
     notesOnly: true,
     notes: '`topic`; `readers`, as for `topics show`; and `changes` and `actions`, as for `provision`.',
   },
+  'topics purge': {
+    example: { topic: 'orders', deleted: [{ partition: 0, first: 0, last: 1199 }], heldBack: 0, notes: [] },
+    notesOnly: true,
+    notes:
+      '`topic`; `deleted`, as for `topics trim`; `heldBack`, the number of offsets that stay because a transaction is open; and `notes`.',
+  },
   'topics trim': {
     example: {
       topic: 'clicks',

@@ -1,6 +1,6 @@
 import { Args, Flags } from '@oclif/core';
 import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
-import { allowLostFilesFlag, excludedTopicsFlag, externalClusterFlags, topicPatternsFlag } from '../cli/flags.js';
+import { allowLostFilesFlag, commaSeparated, excludedTopicsFlag, externalClusterFlags, topicPatternsFlag } from '../cli/flags.js';
 import type { BackupOptions } from '../features/backup/flows/backup.js';
 import type { BackupResult } from '../features/backup/flows/backup/summary.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
@@ -23,8 +23,13 @@ export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
       helpValue: 'DURATION',
       summary: 'Prune the records that Kafka deleted longer ago than this, such as 30d. What Kafka still has is never pruned.',
     }),
+    forget: Flags.string({
+      ...commaSeparated,
+      helpValue: 'TOPIC,',
+      summary: 'Permanently remove the saved copies of these topics, and save only what Kafka has now.',
+    }),
     check: Flags.boolean({
-      exclusive: ['topics', 'exclude', 'keep', 'check-every', 'allow', 'bootstrap-server', 'metrics-file'],
+      exclusive: ['topics', 'exclude', 'keep', 'forget', 'check-every', 'allow', 'bootstrap-server', 'metrics-file'],
       summary: 'Only verify the files in the directory, and list its copies.',
     }),
     'check-every': Flags.string({
@@ -46,6 +51,7 @@ export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
       topics: flags.topics ?? [],
       keepMs: flags.keep === undefined ? null : parseBackupDuration('--keep', flags.keep),
       exclude: flags.exclude ?? [],
+      forget: [...new Set(flags.forget)],
       checkEveryMs: flags['check-every'] === undefined ? null : parseBackupDuration('--check-every', flags['check-every']),
       allowDataLoss: flags.allow !== undefined,
       external: bootstrapServer === undefined ? null : { bootstrapServer, commandConfig, zookeeper },

@@ -14,6 +14,7 @@ import type {
   LogDirectory,
   OffsetToCommit,
   RegisteredNode,
+  TopicPartitionOffset,
   TopicState,
   ReadResult,
 } from './observed.js';
@@ -85,6 +86,11 @@ export interface KafkaAdmin {
   unregister(node: RegisteredNode): Promise<void>;
   /** Measures the current latency of a write with acks=all; null if no record was acknowledged. */
   produceLatencyMs(): Promise<number | null>;
+  /**
+   * Deletes the records below each offset. Absent on Kafka versions without DeleteRecords.
+   * @returns the lowest log start offset of each partition's live replicas, keyed by `partitionName`
+   */
+  readonly deleteRecords?: (offsets: readonly TopicPartitionOffset[]) => Promise<ReadonlyMap<string, ReadResult<number>>>;
   /** For topic changes while no broker runs. Absent on Kafka versions where they never need one. */
   readonly viaControllers?: Pick<KafkaAdmin, 'alterTopics' | 'deleteTopics'>;
   readonly log: RecordLog;

@@ -34,7 +34,7 @@ export interface Exit<R> {
   readonly wasInterrupted: boolean;
 }
 
-export type BackupFlags = Pick<BackupOptions, 'topics' | 'exclude' | 'keepMs' | 'checkEveryMs' | 'allowDataLoss'>;
+export type BackupFlags = Pick<BackupOptions, 'topics' | 'exclude' | 'keepMs' | 'checkEveryMs' | 'allowDataLoss' | 'forget'>;
 export type RestoreFlags = Partial<
   Pick<RestoreOptions, 'topics' | 'exclude' | 'copy' | 'allowDataLoss' | 'as' | 'until' | 'staging' | 'applications' | 'showPlan'>
 >;

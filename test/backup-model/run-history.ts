@@ -7,6 +7,7 @@ import { isStaging } from '../../src/model/queries/topics.js';
 import { applyClusterStep, noteLiveRecords, runBackup } from './backup-step.js';
 import { checkUnnamedRestore, checkUntil } from './check-selection.js';
 import { damageFile } from './damage-step.js';
+import { checkForget } from './forget-step.js';
 import { recordsOf } from './ledger.js';
 import { HOUR } from './memory-cluster.js';
 import { repeatRestore, startRestore, type Attempt } from './restore-step.js';
@@ -69,7 +70,8 @@ class HistoryRun {
       await this.apply(step);
       if (world.lastBackup?.status === 0) {
         await checkUnnamedRestore(world);
-        return checkUntil(world);
+        await checkUntil(world);
+        return checkForget(world);
       }
     }
     world.report('backups recover', world.lastBackup === null ? '' : describeExit(world.lastBackup));

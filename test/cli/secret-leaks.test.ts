@@ -63,6 +63,7 @@ const COMMAND_ARGS: Readonly<Record<string, readonly string[] | null>> = {
   submit: ['events.txt', '--class', 'A'],
   topics: [],
   'topics:delete': ['orders', '--confirm', 'orders'],
+  'topics:purge': ['orders', '--confirm', 'orders'],
   'topics:produce': ['orders', 'events.txt'],
   'topics:show': ['orders'],
   'topics:tail': ['orders'],

@@ -1,6 +1,10 @@
-// Connect and the mirror together: a source connector, a failover and a failback on two one-host clusters.
+// Connect and the mirror together: a source connector, a failover, a failback and an erasure on two one-host clusters.
 // @module-tag mvn
+// @module-tag restic
+import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
+import { Restic } from '../../src/features/monitor/live/restic.js';
+import { manualBlocks } from '../support/manual/manual-page.js';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
 import { installLibrdkafka, Site } from '../support/connect/mirror-pair.js';
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
@@ -104,5 +108,75 @@ describeCluster('a pair with a connector', { hosts: 2, generation: KAFKA_4, depl
       expect.stringMatching(/^orders: retention 7 d -> 10 min deletes/),
       expect.stringMatching(/^orders: retention 7 d -> 10 min \(on the standby west\) deletes/),
     ]);
+  });
+
+  it('erases a customer everywhere with the commands of the manual', async () => {
+    const [topic, address] = ['orders-customers', 'ann@example.org'];
+    const [backup, restored] = [join(bed.home, 'backup'), join(bed.home, 'restored')];
+    const env = { RESTIC_REPOSITORY: join(bed.home, 'restic'), RESTIC_PASSWORD: 'secret', RESTIC_CACHE_DIR: join(bed.home, 'cache') };
+    const [tombstone = '', search = '', forget = '', prune = ''] = manualBlocks('erasure.md', 'sh', 'Erase a customer');
+    const shell = async (block: string): Promise<string> => {
+      const script = block.replaceAll(' customers', ` ${topic}`).replaceAll('/backups/shop', backup);
+      const define = `fams_ops() { ${east.fams.textArgv().slice(0, 2).join(' ')} "$@"; }`;
+      const { code, stdout, stderr } = await bed.operator(['sh', '-ec', `${define}\n${script.replaceAll('fams-ops ', 'fams_ops ')}`], {
+        cwd: bed.home,
+        env,
+        timeoutMs: 120_000,
+      });
+      expect(code, stderr).toBe(0);
+      return stdout;
+    };
+    const filesOnHosts = async (): Promise<readonly string[]> =>
+      Promise.all([1, 2].map(async (host) => (await bed.user(host, ['sh', '-c', `grep -rlsF ${address} ~/kafka-* ~/.fams-ops`])).stdout));
+    const seconds = { 'max.compaction.lag.ms': 2000, 'delete.retention.ms': 2000, 'file.delete.delay.ms': 1000 };
+    const customers = { name: topic, partitions: 1, config: { 'cleanup.policy': 'compact', ...seconds } };
+    await east.fams.writeInventory({ topics: [{ name: 'orders', partitions: 3 }, backlog, customers] });
+    for (const site of [east, west]) await site.fams.succeed('provision', '--yes');
+    await east.kcat(['-P', '-t', topic, '-K', ':'], `${address}:Ann\nbob@example.org:Bob\n`);
+    await waitUntil(
+      'the address on both clusters',
+      120_000,
+      async () => (await filesOnHosts()).every((files) => files !== '') || 'one lacks it',
+    );
+    await east.fams.succeed('backup', backup);
+    // This is the copy that the monitor makes.
+    const offSite = new Restic(backup, 'east', 'one', env);
+    await offSite.open(true);
+    await offSite.copy();
+    expect(await shell(`grep -rlF ${address} ${backup}`)).toContain(topic);
+
+    await shell(tombstone);
+    await waitUntil('compaction', 240_000, async () => {
+      await east.kcat(['-P', '-t', topic, '-K', ':', '-Z'], 'unused:\n');
+      return (await shell(search)) || true;
+    });
+    await shell(forget.replace(/.*monitor install.*/, ''));
+    await offSite.copy();
+    await shell(prune);
+
+    await waitUntil('the deletion of old segments', 30_000, async () => (await filesOnHosts()).join('') || true);
+    await shell(
+      `restic restore latest --target ${restored}; restic list blobs | while read -r _ id; do restic cat blob $id; done > ${restored}/blobs`,
+    );
+    expect(await shell(`grep -rlF ${address} ${backup} ${restored} || true`)).toBe('');
+    expect(await shell(`grep -rlF bob@example.org ${restored}`)).toMatch(/blobs/);
+    expect(await east.problems()).not.toContain(topic);
+  }, 900_000);
+
+  it('purges a mirrored topic on both clusters', async () => {
+    await east.kcat(['-P', '-t', backlog.name], 'old\n');
+    const before = new Date().toISOString();
+    await east.kcat(['-P', '-t', backlog.name], 'new\n');
+    await waitUntil('the copy', 60_000, async () => (await west.dump(backlog.name)).join().includes('new') || 'not yet');
+    for (const { fams } of [east, west]) {
+      const { notes } = (await fams.succeed('topics', 'purge', backlog.name, '--before', before, '--confirm', backlog.name)).result;
+      expect(notes.join()).toContain(`--before ${before}" on both clusters`);
+    }
+    expect(await Promise.all([east.dump(backlog.name), west.dump(backlog.name)])).toEqual([
+      [expect.stringContaining('new')],
+      [expect.stringContaining('new')],
+    ]);
+    expect(await east.problems()).not.toContain('mirror.records');
+    await east.fams.fail(5, 'DATA_REFUSED', 'topics', 'purge', 'orders-customers', '--confirm', 'orders-customers');
   });
 });

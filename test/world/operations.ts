@@ -61,6 +61,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
   topics: NONE,
   'topics delete': NONE,
   'topics produce': NONE,
+  'topics purge': NONE,
   'topics show': NONE,
   'topics tail': NONE,
   'topics trim': NONE,

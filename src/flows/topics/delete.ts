@@ -182,24 +182,31 @@ export function producerActivityText(end: Offsets, later: Offsets): string {
     : 'No records were produced in the last second.';
 }
 
-function consumersText(readers: readonly TopicConsumerGroup[]): string {
+export function consumersText(readers: readonly TopicConsumerGroup[]): string {
   if (readers.length === 0) return 'No consumer group has offsets for the topic. Consumers that do not commit offsets cannot be detected.';
   const names = readers.map(({ group, consumers }) => (consumers === 0 ? group : `${group} (${consumers} active)`));
   return `The topic is consumed by ${names.join(', ')}.`;
 }
 
-async function confirm(name: string, impact: readonly string[], options: TopicDeleteOptions): Promise<void> {
+const confirm = (name: string, impact: readonly string[], options: TopicDeleteOptions): Promise<void> =>
+  confirmTopicName({ verb: 'delete', lost: `${name} and all its records`, impact }, options);
+
+export async function confirmTopicName(
+  { verb, lost, impact }: { readonly verb: 'delete' | 'purge'; readonly lost: string; readonly impact: readonly string[] },
+  options: Omit<TopicDeleteOptions, 'allow'>,
+): Promise<void> {
+  const name = options.topic;
   for (const text of impact) options.sink({ kind: 'note', text });
-  const question = `This permanently deletes ${name} and all its records. Type the topic name to confirm`;
+  const question = `This permanently deletes ${lost}. Type the topic name to confirm`;
   const typed = options.confirm ?? (await options.questions.text(question));
   if (typed === name) return;
   const flag = `--confirm ${name}`;
   if (typed === undefined) {
-    const message = 'topics delete requires the topic name as confirmation, but the session is not interactive.';
+    const message = `topics ${verb} requires the topic name as confirmation, but the session is not interactive.`;
     throw new AppError('QUESTION_UNANSWERED', message, { todo: [`Pass the name on the command line: ${flag}`] });
   }
   throw new AppError('USAGE', `The confirmation "${typed}" does not match the topic name "${name}". Nothing was changed.`, {
-    todo: [`To delete this topic, pass ${flag}`],
+    todo: [`To ${verb} this topic, pass ${flag}`],
   });
 }
 

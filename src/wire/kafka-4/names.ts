@@ -15,6 +15,7 @@ export const KAFKA_API_NAMES = [
   'CreateTopics',
   'CreatePartitions',
   'DeleteTopics',
+  'DeleteRecords',
   'ListPartitionReassignments',
   'AlterPartitionReassignments',
   'ElectLeaders',

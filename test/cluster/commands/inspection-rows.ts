@@ -108,6 +108,23 @@ export const INSPECTION_ROWS: readonly Row[] = [
     },
   },
   {
+    command: 'logs',
+    title: 'finds the lines that grep finds on each host, and none from before --since',
+    test: async (cluster) => {
+      const text = 'Kafka Server';
+      const search = async (...flags: readonly string[]) =>
+        (await cluster.fams.succeed('logs', 'kafka', '--grep', text, ...flags)).result.lines;
+      const lines = await search('--since', '1d');
+      for (const host of HOSTS) {
+        const logged = await cluster.shell(host, `cd ${BASE} && grep -hF '${text}' log/kafka.log*`);
+        const printed = lines.filter((one) => one.host === cluster.bed.address(host)).map(({ line }) => line);
+        expect(logged).not.toEqual([]);
+        expect(printed).toEqual(expect.arrayContaining([...logged]));
+      }
+      expect(await search('--since', new Date().toISOString())).toEqual([]);
+    },
+  },
+  {
     command: 'exec',
     title: 'passes its arguments unchanged',
     test: async (cluster) => {

@@ -11,7 +11,7 @@ import { BUILD_ROWS, CHANGE_ROWS } from './provision-rows.js';
 import type { Row } from './row.js';
 import { SERVICE_ROWS } from './service-rows.js';
 import { STREAMING_ROWS } from './streaming-rows.js';
-import { TOPIC_ROWS } from './topic-rows.js';
+import { PURGE_ROW, TOPIC_ROWS } from './topic-rows.js';
 import { HOT_LIST_ROWS } from './hot-list-rows.js';
 
 const ROWS = [
@@ -28,6 +28,7 @@ const ROWS = [
   ...INSPECTION_ROWS,
   ...HOST_ROWS,
   ...STREAMING_ROWS,
+  PURGE_ROW,
   ...TEARDOWN_ROWS,
 ];
 

@@ -78,3 +78,27 @@ export const TOPIC_ROWS: readonly Row[] = [
     },
   },
 ];
+
+export const PURGE_ROW: Row = {
+  command: 'topics purge',
+  title: 'deletes the records before a time after confirmation, and then all; Kafka 0.8 cannot',
+  test: async (cluster) => {
+    const { fams, kcat, tools, generation } = cluster;
+    const purge = ['topics', 'purge', 'purged', '--confirm', 'purged'] as const;
+    if (generation.id === 'zookeeper') {
+      expect((await fams.fail(2, 'USAGE', 'topics', 'purge', ORDERS, '--confirm', ORDERS)).what).toContain('needs Kafka 4');
+      return;
+    }
+    await tools.run('kafka-topics.sh', '--create', '--topic', 'purged', '--partitions', '2', '--replication-factor', '3');
+    await expect.poll(() => cluster.partitions('purged'), { timeout: DEADLINE_MS }).toHaveLength(2);
+    await kcat.produce('purged', ['a', 'b', 'c']);
+    const time = new Date().toISOString();
+    await kcat.produce('purged', ['d']);
+    await fams.fail(2, 'QUESTION_UNANSWERED', 'topics', 'purge', 'purged');
+    await fams.succeed(...purge, '--before', time);
+    expect(await kcat.consume('purged')).toEqual(['d']);
+    await fams.succeed(...purge);
+    expect(await kcat.begins('purged', 2)).toEqual(await kcat.ends('purged', 2));
+    await fams.succeed('topics', 'delete', 'purged', '--confirm', 'purged');
+  },
+};

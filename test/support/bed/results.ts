@@ -20,6 +20,7 @@ import type { ServiceControlResult } from '../../../src/flows/services.js';
 import type { StatusResult } from '../../../src/flows/status.js';
 import type { SubmitResult } from '../../../src/features/applications/flows/submit.js';
 import type { TopicsResult } from '../../../src/flows/topics.js';
+import type { TopicPurgeResult } from '../../../src/flows/topics/purge.js';
 import type { TopicTrimResult } from '../../../src/flows/topics/trim.js';
 import type { TopicDeleteResult } from '../../../src/flows/topics/delete.js';
 import type { TopicDetails } from '../../../src/flows/topics/show.js';
@@ -65,6 +66,7 @@ interface Results {
   stop: ServiceControlResult;
   submit: SubmitResult;
   topics: TopicsResult;
+  'topics purge': TopicPurgeResult;
   'topics trim': TopicTrimResult;
   'topics delete': TopicDeleteResult;
   'topics show': TopicDetails;

@@ -48,12 +48,15 @@ export function withObsoleteCopies(copies: readonly TopicCopy[], at: number): re
   });
 }
 
-/** Any file of a compacted topic may hold the latest value of a key. A topic that was created again does not have the old keys. */
+/** Any file of a compacted topic may hold the latest value of a key. That ends once the topic is deleted. */
 export function isNeededWhole(copy: TopicCopy, copies: readonly TopicCopy[]): boolean {
   const later = copies.slice(copies.indexOf(copy) + 1);
-  if (later.slice(-1).some((newest) => usableCopy(copies, newest) === copy)) return true;
+  if (later.slice(-1).some((last) => usableCopy(copies, last) === copy)) return true;
   const isCompacted = compactionOf(copy);
+  const newest = later.at(-1) ?? copy;
+  const isDeleted = newest.closedAt !== null || (copy.topicId !== null && newest.topicId !== null && newest.topicId !== copy.topicId);
   return (
-    isCompacted === null || (isCompacted && !later.some(({ topicId, isUnfinished }) => topicId === copy.topicId && isUnfinished !== true))
+    isCompacted === null ||
+    (isCompacted && !isDeleted && !later.some(({ topicId, isUnfinished }) => topicId === copy.topicId && isUnfinished !== true))
   );
 }

@@ -61,6 +61,22 @@ export function planTopicRun(
   return { run: withRestoreId({ ...run, lostAfter: { copy: last.directory, offsets } }), ...(newRestore && { staleCopy: run.copy }) };
 }
 
+/** For --forget: begins a copy that takes no record from an earlier one, nor from the files of a killed run. */
+export function planFreshTopicRun(topic: SourceTopic, before: readonly TopicCopy[], { now }: RunTime): ReturnType<typeof planTopicRun> {
+  const last = before.at(-1);
+  const first: TopicRun = {
+    topic,
+    before: [],
+    closed: [],
+    copy: newCopy(topic.topic, topic.topicId, undefined, now),
+    passes: [],
+    failures: [],
+    notes: [],
+  };
+  const run = withRestoreId(last === undefined ? first : { ...first, copy: withNewCopy({ ...first, copy: last }, '', now).copy });
+  return { run, staleCopy: run.copy };
+}
+
 const withRestoreId = (run: TopicRun): TopicRun =>
   run.topic.restore === undefined ? run : { ...run, copy: { ...run.copy, restore: { id: restoreIdOf(run.topic.restore), source: null } } };
 

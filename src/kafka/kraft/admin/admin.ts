@@ -27,6 +27,7 @@ import { leaderRetryOf } from './error-codes.js';
 import { readLogDirs, readLogBytes } from './log-dirs.js';
 import { nodeConfigOf, staticNodeConfig, kraftTopicDeletionSetting } from '../config/node-config.js';
 import { fetchRecords, readOffsets, readOffsetsAtTimestamp, readLogEndOffsets } from './records.js';
+import { deleteRecords } from './delete-records.js';
 import { readBrokerMetadata, readClusterMetadata } from './metadata.js';
 import { logDirAdmin } from './log-dir-moves.js';
 import { throttleAdmin, withLogDirMoves } from './throttle.js';
@@ -91,6 +92,7 @@ export const kraftAdminFactory =
       registeredNodes: () => readRegisteredNodes(context),
       unregister: (node) => unregisterNode(context, node),
       produceLatencyMs: async () => measureProduceLatency(context, await leaders.refresh()),
+      deleteRecords: (before) => deleteRecords(leaders, context, before),
       viaControllers: controllerTopicAdmin(context),
       log: kraftRecordLog(leaders, context),
       features: featureAdmin(context),

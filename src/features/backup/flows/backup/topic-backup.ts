@@ -19,11 +19,20 @@ import { restoreStatusOf, withRestoredRecords } from './restored-topic.js';
 import type { SourceTopic } from '../../model/source-topic.js';
 import { restoreOriginOf } from '../../plan/restored-topic.js';
 import { finishedCopyOf, additionsOf, openTransactionFindings, type TopicAdditions } from '../../plan/topic-result.js';
-import { planTopicRun, withPasses, reasonAfterPasses, withNewCopy, type PartitionPass, type TopicRun } from '../../plan/topic-run.js';
+import {
+  planFreshTopicRun,
+  planTopicRun,
+  withPasses,
+  reasonAfterPasses,
+  withNewCopy,
+  type PartitionPass,
+  type TopicRun,
+} from '../../plan/topic-run.js';
 
 export interface TopicContext extends CopyContext, RunTime {
   readonly dir: string;
   readonly backupId: string;
+  readonly forget: readonly string[];
   readonly signal: AbortSignal;
   /** The time of the previous run, or 0. */
   readonly previousAt: number;
@@ -39,7 +48,7 @@ export interface TopicOutcome extends Pick<TopicRun, 'failures' | 'notes'> {
 const removeCopy = (dir: string, copy: TopicCopy): Promise<void> => rm(copyDirOf(dir, copy), { recursive: true, force: true });
 
 export async function beginTopic(topic: SourceTopic, before: readonly TopicCopy[], context: TopicContext): Promise<TopicRun> {
-  const { run, staleCopy } = planTopicRun(topic, before, context);
+  const { run, staleCopy } = (context.forget.includes(topic.topic) ? planFreshTopicRun : planTopicRun)(topic, before, context);
   if (staleCopy !== undefined) await removeCopy(context.dir, staleCopy);
   const origin = restoreOriginOf(run, context.backupId);
   return origin === undefined ? run : withRestoredRecords(context.dir, run, origin, context.now);
@@ -178,4 +187,17 @@ export async function discardTopic(run: TopicRun, reason: string, dir: string): 
     else for (const i of copy.partitions.keys()) await removeSegmentsAfter(partitionDirOf(dir, copy, i), known.partitions[i]?.next ?? 0);
   }
   return { copies: run.before, additions: new Map(), failures: [`Could not back up ${run.topic.topic}, because ${reason}.`], notes: [] };
+}
+
+/** For --forget: the run's last copy replaces all others, but only if it has every partition. @param earlier the copies in the manifest */
+export async function replaceCopies(
+  run: TopicRun,
+  outcome: TopicOutcome,
+  earlier: readonly TopicCopy[],
+  dir: string,
+): Promise<TopicOutcome> {
+  if (outcome.failures.length === 0) return { ...outcome, copies: outcome.copies.slice(-1) };
+  for (const copy of [...run.closed, run.copy]) await removeCopy(dir, copy);
+  const kept = `The earlier copies of ${run.topic.topic} were not removed.`;
+  return { copies: earlier, additions: new Map(), failures: [kept, ...outcome.failures], notes: [] };
 }

@@ -14,7 +14,15 @@ import { foreignRecordsError, planTopicRestore, type RestoreRequest, type TopicR
 import { reviewQuixChangelogs } from './quix-changelogs.js';
 import { raisedRetentionOf, restoredExtentOf, withConfigs, type RestoredExtent } from './retention.js';
 import type { RestoreTarget } from './target.js';
-import { copyProblems, lastRoundProblems, missingRecordNotes, retentionNotes, settingNotes, untilNotes } from './topic-notes.js';
+import {
+  copyProblems,
+  lastRoundProblems,
+  missingRecordNotes,
+  purgedRecordNotes,
+  retentionNotes,
+  settingNotes,
+  untilNotes,
+} from './topic-notes.js';
 import { featureResourcesOf } from '../../../../model/feature-resources.js';
 import type { ApplicationRestore, ParticipantRestore } from '../participants.js';
 import { effectiveConfigOf } from '../../model/copies.js';
@@ -66,6 +74,7 @@ export async function planRestore(backup: CombinedBackup, request: RestoreReques
     if (!request.staging && request.until === null) for (const problem of lastRoundProblems(topic)) problems.add(problem);
     notes.push(
       ...missingRecordNotes(topic),
+      ...(await purgedRecordNotes(topic, copies, target)),
       ...(request.until === null ? [] : await untilNotes(topic, request.until, other)),
       ...otherCopyNotes(copies, copies.find(({ directory }) => directory === topic.copy.directory) ?? copy),
       ...(topic.record === undefined ? restoredStateNotes(copies, topic.copy) : []),

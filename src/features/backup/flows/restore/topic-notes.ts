@@ -5,6 +5,7 @@ import { startOffsetOf } from '../../model/restore-record.js';
 import { isRestoreUnfinished, isStaging } from '../../../../model/queries/topics.js';
 import { retentionOf } from '../../../../model/queries/topic-settings.js';
 import type { Topic } from '../../../../model/cluster.js';
+import { partitionName } from '../../../../model/plan/replicas.js';
 import { readableSetting } from '../../../../plan/consequences/drop-rules.js';
 import { pluralize } from '../../../../util/text.js';
 import { decodeContent, type RawRecord } from '../../../../wire/kafka-4/raw-batch.js';
@@ -41,6 +42,30 @@ export function missingRecordNotes({ name, copy, partitions }: TopicRestore): re
     deleted > 0 &&
       `Kafka has deleted ${pluralize(deleted, 'record')} that an earlier run restored into ${name}. They are written again only if you delete the topic first.`,
     added > 0 && `${name} is already restored, and other producers have added ${pluralize(added, 'record')} since. They stay.`,
+  ]);
+}
+
+/** Kafka does not record why a log start offset has advanced, so a purge cannot be told from retention. */
+export async function purgedRecordNotes(
+  { name, copy, partitions }: TopicRestore,
+  copies: readonly TopicCopy[],
+  { ids, admin }: RestoreTarget,
+): Promise<readonly string[]> {
+  const { topic, topicId } = copy;
+  const isOnTarget = topicId !== null && ids.topics.get(topic) === topicId;
+  const sources = partitions.map(({ partition }) => ({ topic, partition }));
+  const starts = isOnTarget && name !== topic ? await admin.listOffsets(sources, 'first') : undefined;
+  const ofTopic = copies.filter((one) => one.directory === copy.directory || (topicId !== null && one.topicId === topicId));
+  let count = 0;
+  for (const { partition, reader, base, first, from, to } of partitions) {
+    const read = starts?.get(partitionName({ topic, partition }));
+    const current = read?.ok === true ? read.value : isOnTarget && name === topic ? first : 0;
+    const start = Math.max(current, ...ofTopic.map((one) => one.partitions[partition]?.logStarts?.at(-1)?.offset ?? 0));
+    if (start > 0 && from < to) count += Math.max(0, Math.min(to, base + ((await reader.indexesOf([start])).get(start) ?? 0)) - from);
+  }
+  return present([
+    count > 0 &&
+      `This brings back ${pluralize(count, 'record')} of ${topic} that a purge or retention had deleted. If they must stay erased, run "fams-ops topics purge ${name} --before TIME" afterwards.`,
   ]);
 }
 

@@ -1,0 +1,37 @@
+// Which offsets topics purge deletes, and when it counts as done.
+import { expect, it } from 'vitest';
+import { planPurge, requireDeleted } from '../../../../src/flows/topics/purge.js';
+import type { ReadResult } from '../../../../src/model/observed.js';
+
+const IDS = [{ topic: 't', partition: 0 }];
+const read = <T>(value: T): Promise<ReadonlyMap<string, ReadResult<T>>> => Promise.resolve(new Map([['t/0', { ok: true, value }]]));
+
+/** The log has the offsets 10 to 19. */
+const adminWith = (atTime: number, stable: number): Parameters<typeof planPurge>[2] => ({
+  listOffsets: (_, at) => read(at === 'first' ? 10 : 20),
+  offsetsForTime: () => read({ earliest: atTime, latest: atTime }),
+  transactions: { stableOffsets: () => read(stable) },
+});
+
+it.each([
+  ['all records', null, 0, 20, 19, 0],
+  ['those before the time', 1, 15, 20, 14, 0],
+  ['none that arrived during the lookup', 1, 25, 25, 19, 0],
+  ['nothing if no record is older', 1, 10, 20, null, 0],
+  ['up to an open transaction', null, 0, 12, 11, 8],
+  ['all before the time if the transaction is later', 1, 15, 17, 14, 0],
+])('deletes %s', async (_, before, atTime, stable, last, heldBack) => {
+  const deleted = last === null ? [] : [{ partition: 0, first: 10, last }];
+  expect(await planPurge(IDS, before, adminWith(atTime, stable))).toEqual({ deleted, heldBack });
+});
+
+it('deletes nothing while a partition is offline', async () => {
+  await expect(planPurge([...IDS, { topic: 't', partition: 1 }], null, adminWith(0, 20))).rejects.toThrow('offsets of t/1');
+});
+
+it('fails unless every replica starts after the purged offsets', async () => {
+  const [lagging, deleted] = [await read(19), [{ partition: 0, first: 10, last: 19 }]];
+  expect(() => requireDeleted('t', deleted, lagging)).toThrow('t/0 (it starts at offset 19)');
+  expect(() => requireDeleted('t', deleted, new Map())).toThrow('t/0 (no result)');
+  requireDeleted('t', deleted, await read(20));
+});
