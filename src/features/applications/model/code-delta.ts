@@ -1,5 +1,11 @@
 // Compares the code on a host with the wanted files. See templates/scripts/code-inspect.sh.
-import type { UnpackedFile } from '../../../bundle/identity.js';
+
+interface WantedFile {
+  readonly path: string;
+  readonly mode: number;
+  /** Its SHA-256, or the target of a link. */
+  readonly content: string;
+}
 
 /** The SHA-256 of each file, by its path. */
 export type FileHashes = ReadonlyMap<string, string>;
@@ -42,7 +48,7 @@ export interface CodeDelta<F> {
  * @param installed what the host had before any of `differing` changed
  * @param mtime in seconds, of every installed file
  */
-export function codeDeltaOf<F extends UnpackedFile>(
+export function codeDeltaOf<F extends WantedFile>(
   wanted: readonly F[],
   installed: FileHashes,
   host: InspectedCode,
