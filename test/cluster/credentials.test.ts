@@ -1,8 +1,8 @@
 // @module-tag mvn
 // @module-tag openssl
 // Supplied passwords and client certificates on three brokers, with four independent clients and certificates from openssl.
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { readFile, rm, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { CLIENT_FORMATS } from '../../src/flows/client-config/formats.js';
 import { Canaries } from '../soak/canaries.js';
@@ -25,6 +25,14 @@ const TOPICS = ['orders', 'by-password', 'by-certificate'];
 const SPARE = ['host.spare'];
 /** With this, brokers load an RSA key but complete no handshake with it, which no check of the files can foresee. */
 const ONLY_ECDSA = '-Djdk.tls.server.SignatureSchemes=ecdsa_secp256r1_sha256';
+
+/** Runs a command on a terminal, and declines its question. */
+const ANSWER_NO = `import os, pty, sys
+def read(fd):
+    data = os.read(fd, 65536)
+    if b'Apply it?' in data: os.write(fd, b'n\\n')
+    return data
+sys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:], read)))`;
 
 const options: ClusterOptions = {
   hosts: 3,
@@ -85,6 +93,31 @@ describeCluster('credentials', options, ({ bed, fams, faults, kcat }) => {
     await Promise.all([installLibrdkafka(bed), declare({ name: 'shop', passwordEnv: 'SHOP_PASSWORD' })]);
     await provision();
   }, 900_000);
+
+  it('changes nothing for a split inventory, and takes no password from the shell while an envFile exists', async () => {
+    const config = await configFor('shop', 'librdkafka');
+    const beside = (name: string): string => join(dirname(fams.inventory), name);
+    const flat = await readFile(fams.inventory, 'utf8');
+    await writeFile(beside('base.yaml'), flat);
+    await writeFile(beside('shop.env'), `SHOP_PASSWORD=\`${PASSWORD}\`\r\n`);
+    await fams.writeText("include: ['base.*']\nenvFile: shop.env\nusers: [{ name: shop }]\n");
+    fams.env = { SHOP_PASSWORD: 'that-of-staging' };
+    const { actions, notes } = (await fams.succeedDespite(SPARE, 'provision')).result;
+    expect([actions, notes]).toEqual([[], expect.arrayContaining([expect.stringMatching(/^Secrets come from \S*shop\.env/)])]);
+
+    await rm(beside('shop.env'));
+    const declined = await bed.operator(['python3', '-c', ANSWER_NO, ...fams.textArgv('provision')]);
+    expect(declined.stdout).toMatch(/replaces the password of user shop with the variable SHOP_PASSWORD in the\s+environment/);
+    expect([declined.code, await send(config, 'librdkafka')]).toEqual([2, 'sent']);
+
+    await writeFile(beside('shop.env'), 'SHOP_PASSWORD=the-next-password');
+    expect(await provision()).toEqual(['user-password']);
+    expect(await readFile(await configFor('shop', 'librdkafka'), 'utf8')).toContain('"the-next-password"');
+    expect(await send(config, 'librdkafka')).toBe('sent');
+    await fams.writeText(flat);
+    fams.env = { SHOP_PASSWORD: PASSWORD };
+    expect(await provision('--yes')).toEqual(['user-password']);
+  });
 
   it('goes back to the cluster CA if the first broker cannot serve the first certificate from tls', async () => {
     const config = await configFor('shop', 'kcat');
