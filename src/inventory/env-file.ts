@@ -1,10 +1,12 @@
 // Parses the dotenv file that `envFile` names. No message quotes the file, because any part of it may be a secret.
 import { parseEnv } from 'node:util';
 import { AppError } from '../errors/app-error.js';
+import { describeEncryptedSecret } from '../util/encrypted-secrets.js';
 
 const BLANK_LINE = /[ \t]*(?:#.*)?(?:\n|$)/y;
 const ASSIGNMENT = /[ \t]*(?:export[ \t]+)?([\w.-]+)[ \t]*=[ \t]*("[^"]*"|'[^']*'|`[^`]*`|[^#\n]*)(.*)(?:\n|$)/y;
 const QUOTE_IT = "Put the whole value in single quotes, or in backticks if it contains one: NAME='VALUE'.";
+const DECRYPT_IT = 'Decrypt the file. Or keep it under another name, and pass its values in the environment, as "sops exec-env" does.';
 
 /**
  * Node's parser gets one assignment at a time. Given the whole file, Node.js 20 drops the variable after a line that has only spaces or
@@ -33,7 +35,11 @@ export function parseEnvFile(content: string, file: string): Readonly<Record<str
       // In a shell, a "#" without a space before it is part of the value.
       const isCut = isQuoted ? !/^(?:[ \t]+#.*|[ \t]*)$/.test(rest) : rest !== '' && !/^[^#]*[ \t]#/.test(statement);
       if (isCut) throw invalid(`has ${isQuoted ? 'text after the closing quote' : 'an unquoted "#"'} in ${name}`, QUOTE_IT);
-      variables.set(name, parseEnv(`VALUE=${written.trim()}\n`)['VALUE'] ?? '');
+      const value = parseEnv(`VALUE=${written.trim()}\n`)['VALUE'] ?? '';
+      // The file would win over the decrypted variables, and applications would get the ciphertext as their secrets.
+      const form = describeEncryptedSecret(value);
+      if (form !== null) throw invalid(`has a value for ${name} that ${form}`, DECRYPT_IT);
+      variables.set(name, value);
     }
     at += statement.length;
   }

@@ -13,6 +13,7 @@ export const secretEnvVarNames = (cluster: Cluster): readonly string[] => [
   ...new Set([
     ...featureSecretsOf(cluster).variables,
     ...suppliedPasswordsOf(cluster).flatMap(({ source }) => ('variable' in source ? [source.variable] : [])),
+    ...(cluster.schemaRegistry?.passwordEnv === undefined ? [] : [cluster.schemaRegistry.passwordEnv]),
     ...cluster.hosts.flatMap(({ ssh, tls }) =>
       [ssh.passwordEnv, ssh.passphraseEnv, tls?.passphraseEnv ?? null].filter((name) => name !== null),
     ),

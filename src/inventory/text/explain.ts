@@ -72,13 +72,17 @@ function typeNameOf(value: unknown): string {
   return TYPE_NAMES[typeof value] ?? 'another type';
 }
 
+const notAMappingHint = (source: InventorySource): string =>
+  source.originOf([]).file === source.files.top
+    ? 'Start the file with "cluster: NAME".'
+    : 'Start an included file with a top-level key, such as "topics:". A dotenv file belongs in "envFile".';
+
 function describeIssue(issue: SchemaIssue, value: unknown, source: InventorySource): FieldValidationError {
   if (value === undefined && issue.path.length > 0) return { message: 'is required', hint: missingKeyHint(issue.path) };
   if (value === null) return { message: 'has no value', hint: 'Set a value, or remove this line.' };
   const validatorFault = issue.code === 'custom' ? undefined : NEVER_A_NUMBER[String(issue.path.at(-1))]?.('');
   if (validatorFault) return validatorFault;
-  if (issue.path.length === 0)
-    return { message: `must be a mapping, not ${typeNameOf(value)}`, hint: 'Start the file with "cluster: NAME".' };
+  if (issue.path.length === 0) return { message: `must be a mapping, not ${typeNameOf(value)}`, hint: notAMappingHint(source) };
   switch (issue.code) {
     case 'invalid_type':
       return wrongType(issue.expected, value, source.rawText(issue.path));

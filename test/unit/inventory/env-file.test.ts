@@ -23,7 +23,9 @@ describe('syntax', () => {
 
   it('keeps any quoted text, and expands nothing', () => {
     const text = fc.string({ unit: fc.constantFrom(...'a #$={}"`\\n\n\tü密'.split('')) });
-    const property = fc.property(text, text, (A, B) => expect(parseEnvFile(`A='${A}'\nB='${B}'`, 'a.env')).toEqual({ A, B }));
+    const property = fc.property(text, text, (A, B) => {
+      expect(parseEnvFile(`A='${A}'\nB='${B}'`, 'a.env')).toEqual({ A, B });
+    });
     fc.assert(property, { seed: 1, numRuns: 500 });
     expect(parseEnvFile('A=$(id)${B}==\nB=\nC= # none', 'a.env')).toEqual({ A: '$(id)${B}==', B: '', C: '' });
   });
@@ -34,6 +36,8 @@ describe('syntax', () => {
     ['B="hunter\\"2"', 'text after the closing quote in B'],
     ['B="hunter2', 'unclosed or typographic quote in B'],
     ['B=“hunter2”', 'unclosed or typographic quote in B'],
+    ['B=ENC[AES256_GCM,data:hunter2,iv:AA==,tag:AA==,type:str]', 'a value for B that is still encrypted with SOPS'],
+    ['B="op://shop/hunter2/password"', 'a value for B that is a 1Password reference'],
     ['B: hunter2', 'no assignment'],
     ['hunter2', 'no assignment'],
   ])('refuses %s, without quoting it', async (line, problem) => {
@@ -66,10 +70,18 @@ it('takes no secret from the environment while the file exists', async () => {
   expect(JSON.stringify(cluster)).not.toContain('from-file');
 });
 
+it("explains why the schema registry's exported password does not count", async () => {
+  const registry = 'schemaRegistry: { url: "https://127.0.0.1", user: a, passwordEnv: REGISTRY }';
+  const cluster = await projectWith({ 'top.yaml': TOP + registry, 'a.env': '' }).load();
+  expect(ignoredVariableWarnings(cluster, { REGISTRY: 'stale' })).toEqual([expect.stringContaining('a.env lacks REGISTRY.')]);
+});
+
 it('uses the environment without the file, and says so', async () => {
   const cluster = await projectWith({}).load();
   expect(readSuppliedPassword({ variable: 'SHOP' }, cluster, SHELL)).toBe('stale-shop');
-  expect(await envFileNotes(cluster)).toEqual([expect.stringMatching(/^Secrets come from the environment, because .*a\.env does not exist/)]);
+  expect(await envFileNotes(cluster)).toEqual([
+    expect.stringMatching(/^Secrets come from the environment, because .*a\.env does not exist/),
+  ]);
 });
 
 it.each<[string, (project: Project) => void]>([

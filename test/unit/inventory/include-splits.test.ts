@@ -39,12 +39,15 @@ function split(value: unknown, key: string, allowed: readonly number[], pick: Pi
     return FILES.map((_, file) => entries.flatMap((parts) => parts[file] ?? [])).map((list) => (list.length > 0 ? list : undefined));
   }
   if (isObject(value) && Object.keys(value).length > 0) {
-    const inner = Object.entries(value).map(([name, one]) => [name, split(one, key === '' ? name : `${key}.${name}`, allowed, pick)] as const);
+    const inner = Object.entries(value).map(
+      ([name, one]) => [name, split(one, key === '' ? name : `${key}.${name}`, allowed, pick)] as const,
+    );
     const entriesOf = (file: number) => inner.flatMap(([name, parts]) => (parts[file] === undefined ? [] : [[name, parts[file]] as const]));
     return FILES.map((_, file) => (entriesOf(file).length > 0 ? Object.fromEntries(entriesOf(file)) : undefined));
   }
   const file = allowed[pick(allowed.length)] ?? TOP;
-  if (typeof value === 'string' && PATHS.includes(key) && !/^[/~]/.test(value)) return only(file, relative(dirname(FILES[file] ?? ''), value));
+  if (typeof value === 'string' && PATHS.includes(key) && !/^[/~]/.test(value))
+    return only(file, relative(dirname(FILES[file] ?? ''), value));
   // A value that the top file overrides.
   const [loser = TOP] = allowed;
   const isOverride = file === TOP && loser !== TOP && typeof value === 'number';
@@ -53,7 +56,9 @@ function split(value: unknown, key: string, allowed: readonly number[], pick: Pi
 
 /** Without the places in the text. */
 const settingsOf = (cluster: Cluster): unknown =>
-  JSON.parse(JSON.stringify(cluster, (key, value: unknown) => (['file', 'includes', 'position', 'positions'].includes(key) ? undefined : value)));
+  JSON.parse(
+    JSON.stringify(cluster, (key, value: unknown) => (['file', 'includes', 'position', 'positions'].includes(key) ? undefined : value)),
+  );
 
 function deployed(cluster: Cluster): unknown {
   const resolved = resolveClusterFromInventory(cluster);
@@ -73,7 +78,9 @@ it.each(['article', 'production', 'connect', 'west'])('%s.yaml', { timeout: 120_
   const property = fc.asyncProperty(fc.infiniteStream(fc.noBias(fc.nat())), async (numbers) => {
     const parts = split(value, '', [...FILES.keys()], (count) => Number(numbers.next().value) % count);
     for (const [i, part] of parts.entries())
-      project.write({ [FILES[i] ?? '']: stringify({ include: includes.get(i), ...(isObject(part) && part) }, { aliasDuplicateObjects: false }) });
+      project.write({
+        [FILES[i] ?? '']: stringify({ include: includes.get(i), ...(isObject(part) && part) }, { aliasDuplicateObjects: false }),
+      });
     const cluster = await project.load();
     expect(settingsOf(cluster)).toEqual(settingsOf(flat));
     expect(deployed(cluster)).toEqual(deployed(flat));

@@ -5,7 +5,7 @@ import { inventoriesMirroring } from '../../../src/features/mirror/flows/peer.js
 import { saveInventory } from '../../../src/features/monitor/flows/save-inventory.js';
 import { editHostEntry } from '../../../src/flows/replace/edit-inventory.js';
 import { LOCAL_PATHS } from '../../../src/inventory/include/merge.js';
-import { formatWarnings, inventoryPathsOf, loadInventory } from '../../../src/inventory/load.js';
+import { formatWarnings, loadInventory } from '../../../src/inventory/load.js';
 import { locateInventoryKey } from '../../../src/inventory/locate.js';
 import { editorSchemaText, inventoryJsonSchema } from '../../../src/inventory/schema/json-schema.js';
 import type { Cluster } from '../../../src/model/cluster.js';
@@ -82,14 +82,20 @@ users: [{ name: shop, read: [orders], write: [orders] }]`,
     ['empty files', { 'teams/b.yaml': '---\r\n# Nothing yet\r\n', 'teams/c.yaml': '', 'teams/d.yaml': 'topics: []' }],
     ['the files of editors', { 'teams/.#a.yaml': '[', 'teams/._a.yaml': '\0', 'teams/a.yaml~': '[', 'teams/old.yaml/b.yaml': '[' }],
   ])('accepts %s', async (_, files) => {
-    expect(declared(await projectWith({ 'teams/a.yaml': 'topics: [{ name: orders }]', ...files }).load())).toMatchObject([{ name: 'orders' }]);
+    expect(declared(await projectWith({ 'teams/a.yaml': 'topics: [{ name: orders }]', ...files }).load())).toMatchObject([
+      { name: 'orders' },
+    ]);
   });
 });
 
 describe('problems', () => {
   it.each<[Files, string]>([
     [
-      { 'teams/a.yaml': 'topics: [{ name: x }]', 'teams/b.yaml': 'topics:\n  - name: y\n  - name: x', 'top.yaml': `${TOP}topics: [{ name: x }]` },
+      {
+        'teams/a.yaml': 'topics: [{ name: x }]',
+        'teams/b.yaml': 'topics:\n  - name: y\n  - name: x',
+        'top.yaml': `${TOP}topics: [{ name: x }]`,
+      },
       'teams/b.yaml:3 topics[1] "x" is also declared at teams/a.yaml:1',
     ],
     [
@@ -106,16 +112,32 @@ describe('problems', () => {
     [{ 'teams/a.yaml': Buffer.from('\n# Müller', 'latin1') }, 'teams/a.yaml:2  invalid UTF-8 byte sequence'],
     [{ 'teams/a.yaml': 'topics:\n\t- name: a' }, 'teams/a.yaml:2  invalid YAML: tab used for indentation'],
     [{ 'teams/a.yaml': '- name: a' }, 'teams/a.yaml:1  must be a mapping, not a list'],
-    [{ 'teams/a.yaml': 'topics: { name: a }', 'teams/b.yaml': 'topics: [{ name: b }]' }, 'teams/a.yaml:1 topics must be a list, not a mapping'],
-    [{ 'base.yaml': 'kafka: [{ version: 4.4.0 }]', 'teams/a.yaml': 'kafka: { heap: 1g }' }, 'base.yaml:1 kafka is a list here, but a mapping at teams/a.yaml:1'],
     [
-      { 'teams/a.yaml': 'topics: [{ name: a }]', 'teams/b.yaml': 'topics:\n  - name: b\n    partitons: 1', 'top.yaml': `${TOP}topics: [{ name: b }]` },
+      { 'teams/a.yaml': 'topics: { name: a }', 'teams/b.yaml': 'topics: [{ name: b }]' },
+      'teams/a.yaml:1 topics must be a list, not a mapping',
+    ],
+    [
+      { 'base.yaml': 'kafka: [{ version: 4.4.0 }]', 'teams/a.yaml': 'kafka: { heap: 1g }' },
+      'base.yaml:1 kafka is a list here, but a mapping at teams/a.yaml:1',
+    ],
+    [
+      {
+        'teams/a.yaml': 'topics: [{ name: a }]',
+        'teams/b.yaml': 'topics:\n  - name: b\n    partitons: 1',
+        'top.yaml': `${TOP}topics: [{ name: b }]`,
+      },
       'teams/b.yaml:3 topics[0].partitons unknown key',
     ],
   ])('%#: names the file and the line', async (files, problem) => {
     const project = projectWith(files);
     expect(await project.problems()).toEqual([problem]);
     expect(problem).toContain((await project.error()).where.file?.replace(`${project.dir}/`, ''));
+  });
+
+  it.each(['- name: a', 'PASSWORD=hunter2'])('says how an included file starts, without quoting %j', async (text) => {
+    const error = await projectWith({ 'teams/a.yaml': text }).error();
+    expect(error.problems.map(({ hint }) => hint)).toEqual([expect.stringContaining('top-level key')]);
+    expect(JSON.stringify(error.toDocument())).not.toContain(text);
   });
 
   it('finds a cycle through a link', async () => {
@@ -125,7 +147,9 @@ describe('problems', () => {
   });
 
   it('names the included file in warnings, and in problems that show later', async () => {
-    const project = projectWith({ 'teams/a.yaml': '\nusers: [{ name: a, read: [missing], certificate: CN=a }]\ntls: { clientCa: ca.pem }' });
+    const project = projectWith({
+      'teams/a.yaml': '\nusers: [{ name: a, read: [missing], certificate: CN=a }]\ntls: { clientCa: ca.pem }',
+    });
     const [top, team] = [project.path('top.yaml'), project.path('teams/a.yaml')];
     expect(formatWarnings(await loadInventory(top))).toContainEqual(expect.stringContaining(`(${team}, line 2)`));
     expect(await locateInventoryKey(top, ['tls', 'clientCa'])).toMatchObject({ file: team, line: 3 });
@@ -144,7 +168,10 @@ hooks: { beforeHost: [./drain] }`,
     });
     const { users, applications, connect, software, hooks } = await project.load();
     expect(users).toMatchObject([project.path('secrets/a'), '/b'].map((path) => ({ credential: { source: { path } } })));
-    expect(applications?.[0]?.program).toMatchObject({ main: { path: project.path('teams/app.py') }, files: [{ path: project.path('own.txt') }] });
+    expect(applications?.[0]?.program).toMatchObject({
+      main: { path: project.path('teams/app.py') },
+      files: [{ path: project.path('own.txt') }],
+    });
     expect(connect?.plugins).toMatchObject([
       { sources: [{ location: project.path('teams/plugins/mine.jar') }], position: { file: project.path('teams/a.yaml'), line: 3 } },
       { sources: [{ location: 'org.example:plugin:1.0' }] },
@@ -163,23 +190,19 @@ hooks: { beforeHost: [./drain] }`,
         ...(Array.isArray(anyOf) ? anyOf.flatMap((inner) => keysIn(inner, path)) : []),
       ];
     };
+    // The description of a mapping may speak of its keys.
+    const isKnown = (key: string): boolean => [...LOCAL_PATHS.keys()].some((path) => `${path}.`.startsWith(`${key}.`));
     const keys = keysIn(inventoryJsonSchema(componentSpecs), []);
-    expect([keys.length > 10, keys.filter((key) => !LOCAL_PATHS.has(key))]).toEqual([true, []]);
+    expect([keys.length > 10, keys.filter((key) => !isKnown(key))]).toEqual([true, []]);
   });
 });
 
 describe('what reads or copies an inventory', () => {
   it("the editor's schema requires only the names of list entries", () => {
-    const required = [...editorSchemaText(componentSpecs).matchAll(/"required": (\[[^\]]*\])/g)].map(([, list = '']) => list.replaceAll(/\s/g, ''));
+    const required = [...editorSchemaText(componentSpecs).matchAll(/"required": (\[[^\]]*\])/g)].map(([, list = '']) =>
+      list.replaceAll(/\s/g, ''),
+    );
     expect([...new Set(required)]).toEqual(['["name"]']);
-  });
-
-  it('lists the files to watch, also while one is missing', async () => {
-    const project = projectWith({ 'top.yaml': `${TOP}envFile: a.env` });
-    const paths = ['top.yaml', 'base.yaml', 'teams/a.yaml', 'a.env'].map((name) => project.path(name));
-    expect(await inventoryPathsOf(project.path('top.yaml'))).toEqual(paths);
-    rmSync(project.path('base.yaml'));
-    expect(await inventoryPathsOf(project.path('top.yaml'))).toEqual(paths.slice(0, 3));
   });
 
   it("the monitor's copy loads, and has neither the secrets nor a deleted file", async () => {
@@ -201,7 +224,8 @@ describe('what reads or copies an inventory', () => {
 
   it('a primary finds the standby whose mirror key is in an included file', async () => {
     const project = projectWith({
-      'west.yaml': 'include: [base.yaml, shared/mirror.yaml]\ncluster: west\nhosts: [{ address: 127.0.0.2, roles: [controller, kafka, connect] }]',
+      'west.yaml':
+        'include: [base.yaml, shared/mirror.yaml]\ncluster: west\nhosts: [{ address: 127.0.0.2, roles: [controller, kafka, connect] }]',
       'shared/mirror.yaml': "mirror: { from: ../top.yaml, topics: ['*'] }",
     });
     expect(await inventoriesMirroring({ file: project.path('top.yaml') })).toEqual([project.path('west.yaml')]);

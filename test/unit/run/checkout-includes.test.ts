@@ -9,7 +9,8 @@ import { apply, clone, git, root, standing, useRepository } from './checkouts.js
 
 useRepository();
 
-const topWith = (include: string): string => `include: ${include}\ncluster: fams\nhosts: [10.0.0.1]\nssh: { user: fams }\nkafka: { version: 4.4.0 }\n`;
+const topWith = (include: string): string =>
+  `include: ${include}\ncluster: fams\nhosts: [10.0.0.1]\nssh: { user: fams }\nkafka: { version: 4.4.0 }\n`;
 const shop = (topics: string): string => `users: [{ name: shop, read: [${topics}] }]\n`;
 
 function commit(dir: string, files: Readonly<Record<string, string>>): void {
@@ -58,7 +59,11 @@ it('finds the last inventory in files that have since been deleted or are no lon
 it('takes an ignored file as it is now', async () => {
   clone('author');
   for (const dir of ['author', 'main'])
-    commit(dir, { '.gitignore': 'local.yaml', 'local.yaml': 'ssh: { port: 2222 }', 'fams.yaml': `${topWith('local.yaml')}${shop('a, b')}` });
+    commit(dir, {
+      '.gitignore': 'local.yaml',
+      'local.yaml': 'ssh: { port: 2222 }',
+      'fams.yaml': `${topWith('local.yaml')}${shop('a, b')}`,
+    });
   await apply('author');
   appendFileSync(join(root, 'main', 'fams.yaml'), 'topics: [{ name: more }]');
   expect(await standing('main')).toBe('new');
