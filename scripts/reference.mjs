@@ -21,7 +21,8 @@ kafka: { version: 4.4.0 } # omit for Kafka 0.8.2.1 with ZooKeeper
 
 - Quote a version that looks like a number: YAML reads \`2.10\` as 2.1. A number may be quoted too, or written as \`1_000\`.
 - Anchors, aliases and merge keys (\`<<: *defaults\`) work, up to 10,000 aliased values. A top-level key that starts with \`x-\` only holds anchors. A merge is shallow: a topic's own \`config\` replaces the whole merged one, unless it has a \`<<\` itself.
-- The inventory holds no secrets. Keys such as \`passwordEnv\` and \`passphraseEnv\` name environment variables.
+- The inventory holds no secrets. Keys such as \`passwordEnv\` and \`passphraseEnv\` name environment variables, whose values may be in an [\`envFile\`](environments.md#keep-each-clusters-secrets-in-an-envfile).
+- [\`include\`](environments.md) merges several files. A required key may be in any of them, and a relative path belongs to the file that has it.
 - \`<home>\` stands for the host's \`paths.home\`.
 - For completion and validation in an editor, \`init\` copies [schema.json](../inventory/schema.json) beside the inventory and adds the line \`# yaml-language-server: $schema=fams-ops.schema.json\`. Copy it again after you update fams-ops.
 
