@@ -106,8 +106,9 @@ describeCluster('credentials', options, ({ bed, fams, faults, kcat }) => {
     expect([actions, notes]).toEqual([[], expect.arrayContaining([expect.stringMatching(/^Secrets come from \S*shop\.env/)])]);
 
     await rm(beside('shop.env'));
-    const declined = await bed.operator(['python3', '-c', ANSWER_NO, ...fams.textArgv('provision')]);
-    expect(declined.stdout).toMatch(/replaces the password of user shop with the variable SHOP_PASSWORD in the\s+environment/);
+    const declined = await bed.operator(['python3', '-c', ANSWER_NO, ...fams.textArgv('provision')], { env: fams.env });
+    const question = 'replaces the password of user shop with the variable SHOP_PASSWORD in the environment';
+    expect(declined.stdout.replaceAll(/\s+/g, ' ')).toContain(question);
     expect([declined.code, await send(config, 'librdkafka')]).toEqual([2, 'sent']);
 
     await writeFile(beside('shop.env'), 'SHOP_PASSWORD=the-next-password');
