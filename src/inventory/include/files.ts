@@ -67,7 +67,9 @@ export async function followIncludes(text: string, path: string, id: string, opt
   return { top, included: order.slice(0, -1), selection: { files: [...files], patterns }, faults };
 }
 
-type Report = (message: string, hint: string) => void;
+type EntryFaults = readonly Pick<IncludeFault, 'message' | 'hint'>[];
+
+const fault = (message: string, hint: string): EntryFaults => [{ message, hint }];
 
 class IncludeWalk {
   readonly order: InventoryFile[] = [];
@@ -92,49 +94,52 @@ class IncludeWalk {
     this.bytes += Buffer.byteLength(text);
     this.ancestors.push(file);
     for (const [at, entry] of entriesOf(yaml.value))
-      await this.follow(entry, file, (message, hint) => this.faults.push({ file, path: at, message, hint }));
+      for (const found of await this.follow(entry, file)) this.faults.push({ file, path: at, ...found });
     this.ancestors.pop();
     this.order.push(file);
     return file;
   }
 
-  private async follow(entry: unknown, from: InventoryFile, report: Report): Promise<void> {
+  private async follow(entry: unknown, from: InventoryFile): Promise<EntryFaults> {
     if (typeof entry !== 'string' || entry === '' || validatePlainText(entry) !== undefined)
-      return report('must be a path or a pattern', "Use a list such as [base.yaml, 'teams/*.yaml'].");
-    if (/^\w+:\/\//.test(entry)) return report('is a URL', 'Keep the file beside the inventory, and use its path.');
+      return fault('must be a path or a pattern', "Use a list such as [base.yaml, 'teams/*.yaml'].");
+    if (/^\w+:\/\//.test(entry)) return fault('is a URL', 'Keep the file beside the inventory, and use its path.');
     const written = entry.replaceAll('\\', '/');
     const resolved = (path: string): string => resolveLocalPath(path, from.path, this.options.home);
-    if (!isPattern(written)) return this.include(resolved(written), from, null, report);
+    if (!isPattern(written)) return this.include(resolved(written), from, null);
     const segments = written.split('/');
     const literal = segments.splice(0, segments.findIndex(isPattern));
     const pattern = { directory: dirname(resolved([...literal, '_'].join('/'))), glob: segments.join('/') };
     this.patterns.push(pattern);
     const matches = await this.options.reader.list(pattern).catch(errorMessageOf);
-    if (typeof matches === 'string') return report(`cannot be searched for: ${matches}`, 'Fix that, or narrow the pattern.');
+    if (typeof matches === 'string') return fault(`cannot be searched for: ${matches}`, 'Fix that, or narrow the pattern.');
     if (matches.length === 0)
-      report(`matches no file in ${pattern.directory}`, 'Correct or remove the pattern. It is relative to the file that has it.');
-    for (const path of matches.toSorted()) await this.include(path, from, pattern, report);
+      return fault(`matches no file in ${pattern.directory}`, 'Correct or remove the pattern. It is relative to the file that has it.');
+    const faults = [];
+    for (const path of matches.toSorted()) faults.push(...(await this.include(path, from, pattern)));
+    return faults;
   }
 
-  private async include(path: string, from: InventoryFile, pattern: FilePattern | null, report: Report): Promise<void> {
-    if (this.isTooLarge) return;
+  private async include(path: string, from: InventoryFile, pattern: FilePattern | null): Promise<EntryFaults> {
+    if (this.isTooLarge) return [];
     this.files.add(path);
     const read = await this.options.reader.read(path).catch((error: unknown) => {
       if (error instanceof AppError) throw error;
       return errorMessageOf(error);
     });
-    if (typeof read === 'string') return report(`cannot read ${path}: ${read}`, 'A path is relative to the file that has it.');
+    if (typeof read === 'string') return fault(`cannot read ${path}: ${read}`, 'A path is relative to the file that has it.');
     const known = this.byId.get(read.id);
     if (known !== undefined && this.ancestors.includes(known)) {
       const cycle = [...this.ancestors.slice(this.ancestors.indexOf(known)), known].map((one) => one.path);
-      return report(`forms a cycle: ${cycle.join(' -> ')}`, 'A file cannot include itself, directly or through others.');
+      return fault(`forms a cycle: ${cycle.join(' -> ')}`, 'A file cannot include itself, directly or through others.');
     }
     this.isTooLarge = !known && (this.byId.size >= MAX_FILES || this.bytes + Buffer.byteLength(read.text) > MAX_INVENTORY_BYTES);
     if (this.isTooLarge)
-      return report(`with ${path}, the inventory exceeds ${MAX_FILES} files or 1 MiB`, 'Check that it selects only inventory files.');
+      return fault(`with ${path}, the inventory exceeds ${MAX_FILES} files or 1 MiB`, 'Check that it selects only inventory files.');
     const file = known ?? (await this.visit(path, read.id, read.text));
     for (const one of [file, ...file.included]) from.included.add(one);
     if (pattern !== null) file.patterns.add(pattern);
+    return [];
   }
 }
 

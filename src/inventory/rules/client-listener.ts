@@ -2,7 +2,7 @@
 import { formatList } from '../../util/text.js';
 import { advertisedClientEndpoints, kafkaGenerationOf } from '../../kafka/index.js';
 import { formatKeyPath, type KeyPath } from '../text/path.js';
-import { type InventoryRuleContext } from './context.js';
+import type { InventoryRuleContext } from './context.js';
 
 export function checkClientListeners(context: InventoryRuleContext): void {
   const { cluster, problems, source } = context;

@@ -3,7 +3,7 @@ import { metricsPortOf, type MetricsPort } from '../../model/queries/metrics.js'
 import type { Host } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
 import { sparkAppPortRange } from '../../registry/streaming.js';
-import { type InventoryRuleContext } from './context.js';
+import type { InventoryRuleContext } from './context.js';
 
 interface ServicePlacement {
   readonly i: number;

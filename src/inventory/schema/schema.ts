@@ -124,6 +124,16 @@ const hooksSchema = z
       'Commands to run before and after each restart in a rolling restart, for example to update a load balancer or silence alerts.',
   });
 
+const includeSchema = z.union([z.string(), z.array(z.string())]).meta({
+  description:
+    'Files to merge into this one: paths or glob patterns, relative to this file. Mappings merge by key, and named list entries by name. This file wins.',
+});
+
+const envFileSchema = validatedStringSchema(
+  (text) => (text.trim() === '' ? { message: 'is empty', hint: 'Name a file, or remove this line.' } : fields.validatePlainText(text)),
+  'A dotenv file with the secrets of this cluster, relative to the inventory. If it exists, the keys that name an environment variable read only this file.',
+);
+
 function buildSchema(specs: readonly ComponentSpec[]) {
   const sections = inventorySectionSpecs(specs).map((place) => {
     const extra = EXTRAS[place.key];
@@ -134,23 +144,13 @@ function buildSchema(specs: readonly ComponentSpec[]) {
   });
   return z
     .strictObject({
-      include: z
-        .union([z.string(), z.array(z.string())])
-        .meta({
-          description:
-            'Files to merge into this one: paths or glob patterns, relative to this file. Mappings merge by key, and named list entries by name. This file wins.',
-        })
-        .optional(),
+      include: includeSchema.optional(),
       cluster: validatedStringSchema(
         fields.validateClusterName,
         'Cluster name. It is used in service and directory names on the hosts, so do not change it after provisioning.',
         { pattern: FIELD_PATTERNS.cluster },
       ),
-      envFile: validatedStringSchema(
-        (text) =>
-          text.trim() === '' ? { message: 'is empty', hint: 'Name a file, or remove this line.' } : fields.validatePlainText(text),
-        'A dotenv file with the secrets of this cluster, relative to the inventory. If it exists, the keys that name an environment variable read only this file.',
-      ).optional(),
+      envFile: envFileSchema.optional(),
       connection: connectionSchema(INVENTORY_DEFAULTS.connection).optional(),
       ssh: sshSchema.optional(),
       paths: pathsSchema.optional(),

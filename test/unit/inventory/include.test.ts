@@ -32,7 +32,7 @@ users: [{ name: shop, read: [orders], write: [orders] }]`,
       { name: 'stock' },
     ]);
     expect(cluster.users).toMatchObject([{ name: 'shop', read: ['stock'], write: ['orders'] }]);
-    expect([cluster.software.kafka.version, cluster.hosts[0]?.settings['kafka']?.heap]).toEqual(['4.4.0', '2g']);
+    expect([cluster.software.kafka.version, cluster.hosts[0]?.settings.kafka?.heap]).toEqual(['4.4.0', '2g']);
   });
 
   it('reads a file once that two others include, and lets one of them change its entries', async () => {
@@ -63,7 +63,7 @@ users: [{ name: shop, read: [orders], write: [orders] }]`,
     expect(addressesOf(await project.load())).toEqual(['127.0.0.1']);
     project.write({ 'top.yaml': 'include: base.yaml\ncluster: a\nhosts: [{ address: 127.0.0.3, brokerId: 9 }, 127.0.0.4]' });
     const cluster = await project.load();
-    expect([addressesOf(cluster), cluster.hosts[1]?.ids['kafka']]).toEqual([['127.0.0.2', '127.0.0.3', '127.0.0.4'], 9]);
+    expect([addressesOf(cluster), cluster.hosts[1]?.ids.kafka]).toEqual([['127.0.0.2', '127.0.0.3', '127.0.0.4'], 9]);
   });
 
   it('refuses the hosts and the secrets of another cluster', async () => {

@@ -98,15 +98,8 @@ async function addConnectors(
     reachable.some(({ isRunning }) => isRunning) ? admin.connectors().catch(() => null) : null,
     readConnectorFiles(cluster, facts, admin),
   ]);
-  const plan = planConnectors({
-    cluster,
-    deployed,
-    ...files,
-    host,
-    env: secretsOf(cluster, options.env),
-    toRemove,
-    keepsSecrets: run.command === 'replace',
-  });
+  const env = secretsOf(cluster, options.env);
+  const plan = planConnectors({ cluster, deployed, ...files, host, env, toRemove, keepsSecrets: run.command === 'replace' });
   const installed = [...files.workers.values(), ...files.formerWorkers.values()].flatMap(({ certificates }) => certificates);
   const topicState = await readTopicState(observed, run, deployed, admin);
   const review = reviewConnectors({ cluster, deployed, toRemove, installed, isCreatedByFeature, ...topicState });
