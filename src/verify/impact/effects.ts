@@ -191,7 +191,9 @@ function withReducedApplications(effects: readonly Effect[], { instances }: Reso
     const component = effect.target.split('/')[1] ?? '';
     const own = affected.has(effect.target) && isApplication(component) ? instances.filter((one) => one.component === component) : [];
     const working = own.filter(({ host }) => !affected.has(`${host.name}/${component}`) && !affected.has(host.name));
-    const isReduced = effect.kind.startsWith('application-') && working.length > 0 && working.length < own.length;
+    // An instance that has crashed recently may well be serving.
+    const isLost = effect.kind.startsWith('application-') && effect.kind !== 'application-unstable';
+    const isReduced = isLost && working.length > 0 && working.length < own.length;
     return isReduced ? { kind: 'application-reduced', target: `${working.length} of ${own.length}/${component}` } : effect;
   });
 }

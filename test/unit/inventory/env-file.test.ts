@@ -126,3 +126,9 @@ it('uploads neither the file, nor an included file, nor a client config with an 
   project.write(application(', files: [config]'));
   await expect(uploaded()).rejects.toThrow('The envFile is never uploaded');
 });
+
+it("is refused as a connector's secret file", async () => {
+  const connector = '{ name: sink, config: { connector.class: A }, secretFiles: { key: a.env } }';
+  const project = projectWith({ 'top.yaml': `${TOP}connect: { connectors: [${connector}] }`, 'a.env': 'SHOP=a' });
+  expect((await project.problems()).join()).toContain('is the envFile, which is never uploaded');
+});

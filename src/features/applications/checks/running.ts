@@ -70,7 +70,7 @@ const isElsewhere = ({ application, activeElsewhere }: Observed): boolean => !ha
 /** Null unless it is a new instance whose first version was never deployed. Its start script then refuses to run. */
 function judgeUndeployed(one: Observed): Finding | null {
   if (!one.isUndeployed || one.state !== null) return null;
-  const why = one.rejection === null ? 'its launch was interrupted' : `its launch has failed: ${one.rejection.summary}`;
+  const why = one.rejection === null ? 'its first launch has failed or was interrupted' : `its launch has failed: ${one.rejection.summary}`;
   return asRootCause([one.target], crit(one.target, 'absent', `is not deployed, because ${why}`, remedy`Run ${conditional(ops.launch)}.`));
 }
 

@@ -6,12 +6,18 @@ import { fillTemplate, readTemplate } from '../../../service-files/formats/templ
 import { javaHomeExpression } from '../../../service-files/java-home.js';
 import { hostDirsOf } from '../../../service-files/paths.js';
 import { applicationPathsOf } from '../model/paths.js';
-import { isPython, PROGRAM_PATH } from '../model/settings.js';
+import { isPython, PROGRAM_PATH, type Program } from '../model/settings.js';
 import { textOnHost } from '../model/state.js';
 import { plannedVersionOf, runningVersionOf, type DeployedApplication } from './deployed.js';
 import { programScriptPathOf, type ApplicationOnHost } from './launcher-files.js';
 
 export const BEFORE_LIMIT_MS = 3_600_000;
+
+/** The wheels fit only that interpreter, and many hosts have no `python`. */
+const withOwnPython = ([first = '', ...rest]: readonly string[], program: Program): readonly string[] => [
+  isPython(program) && /^python3?$/.test(first) ? program.python : first,
+  ...rest,
+];
 
 /** No service watches it, so a change of `before` alone restarts nothing. @param variables those that fams-ops sets for the program */
 export function beforeFilesOf(subject: ApplicationOnHost, variables: Readonly<Record<string, string>>): readonly PlannedFile[] {
@@ -35,7 +41,7 @@ export function beforeFilesOf(subject: ApplicationOnHost, variables: Readonly<Re
     exports: Object.entries(exported)
       .map(([name, value]) => `export ${name}=${quoteShellArg(value)}`)
       .join('\n  '),
-    command: application.before.map(expand).map(quoteShellArg).join(' '),
+    command: withOwnPython(application.before, application.program).map(expand).map(quoteShellArg).join(' '),
     limitSeconds: String(BEFORE_LIMIT_MS / 1000),
   });
   return [{ path: beforeScript, text, mode: 0o750 }];

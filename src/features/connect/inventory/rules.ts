@@ -67,7 +67,7 @@ function checkPlugin(plugin: ConnectPlugin, path: KeyPath, { cluster, problems }
 /** It is part of a file name. */
 const SECRET_KEY = /^\w[\w.-]{0,149}$/;
 
-function checkConfig({ config, secretsEnv, secretFiles }: Connector, path: KeyPath, { problems }: FeatureRuleContext): void {
+function checkConfig({ config, secretsEnv, secretFiles }: Connector, path: KeyPath, { problems, cluster }: FeatureRuleContext): void {
   if ((config['connector.class'] ?? '').trim() === '')
     problems.error([...path, 'config'], 'has no connector.class', "Add the class name from the plugin's documentation.");
   for (const [field, keys] of Object.entries({ config, secretsEnv, secretFiles }))
@@ -81,6 +81,13 @@ function checkConfig({ config, secretsEnv, secretFiles }: Connector, path: KeyPa
         [...path, 'config', key],
         'has a secret, which Connect would store in a topic',
         `Move it to secretsEnv: { ${key}: VARIABLE }.`,
+      );
+  for (const [key, file] of Object.entries(secretFiles))
+    if (file === cluster.envFile?.path)
+      problems.error(
+        [...path, 'secretFiles', key],
+        'is the envFile, which is never uploaded',
+        'Name its variable under secretsEnv instead.',
       );
   for (const [field, secrets] of Object.entries({ secretsEnv, secretFiles }))
     for (const key of Object.keys(secrets)) {

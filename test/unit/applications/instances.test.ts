@@ -1,0 +1,28 @@
+// The keys of a service, and the script of `before`.
+import { expect, it } from 'vitest';
+import { AppError } from '../../../src/errors/app-error.js';
+import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
+import { clusterWith, HOSTS, totalsOf } from '../../support/applications/fixtures.js';
+
+function problemsOf(keys: object): string {
+  try {
+    clusterWith({ type: 'java', ...keys });
+    return '';
+  } catch (error) {
+    return error instanceof AppError ? error.problems.map(({ message }) => message).join() : String(error);
+  }
+}
+
+it.each([
+  [{ hosts: HOSTS, host: HOSTS[0] }, 'cannot be combined with hosts'],
+  [{ hosts: [HOSTS[0], HOSTS[0]] }, 'is listed twice'],
+  [{ hosts: HOSTS, every: '1h' }, 'each host would run the job'],
+  [{ ready: { port: 9093 } }, 'is also the port of kafka'],
+  [{ ready: { port: 80, path: 'health' } }, 'is not the path of a URL'],
+])('refuses %j', (keys, problem) => expect(problemsOf(keys)).toContain(problem));
+
+it("runs before with a Python application's own interpreter", () => {
+  const keys = { type: 'python', file: 'a.py', python: '/opt/python', before: ['python', 'manage.py'] };
+  const { placed, paths } = totalsOf(resolveClusterFromInventory(clusterWith(keys)));
+  expect(placed.layout.files.find(({ path }) => path === paths.beforeScript)?.text).toContain('set -- /opt/python manage.py\n');
+});
