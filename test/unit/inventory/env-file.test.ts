@@ -129,6 +129,9 @@ it('uploads neither the file, nor an included file, nor a client config with an 
 
 it("is refused as a connector's secret file", async () => {
   const connector = '{ name: sink, config: { connector.class: A }, secretFiles: { key: a.env } }';
-  const project = projectWith({ 'top.yaml': `${TOP}connect: { connectors: [${connector}] }`, 'a.env': 'SHOP=a' });
+  const project = projectWith({
+    'top.yaml': `${TOP.replace('127.0.0.1', '{ address: 127.0.0.1, roles: [controller, kafka, connect] }')}connect: { connectors: [${connector}] }`,
+    'a.env': 'SHOP=a',
+  });
   expect((await project.problems()).join()).toContain('is the envFile, which is never uploaded');
 });

@@ -122,6 +122,20 @@ it.each<readonly [string, boolean, readonly CheckReport[]]>([
   expect(impactIn(healthy(resolved), findings)).toEqual({ headline, isUrgent });
 });
 
+it('counts the working instances of a service', () => {
+  const cluster = {
+    ...resolved,
+    instances: ['n1', 'n2'].flatMap((host) =>
+      withApplications(host, 'app-api').instances.filter(({ component }) => component === 'app-api'),
+    ),
+  };
+  const headlineOf = (...findings: readonly CheckReport[]): string => impactIn(healthy(resolved), findings, cluster).headline;
+  const unready = (host: string): CheckReport => finding('crit', 'application.state', `${host}/app-api`, 'unready');
+  expect(headlineOf(unready('n1'))).toBe('application api works on 1 of 2 hosts. Kafka is healthy.');
+  expect(headlineOf(unready('n1'), unready('n2'))).toBe('application api is down. Kafka is healthy.');
+  expect(headlineOf(finding('warn', 'application.state', 'n1/app-api', 'starting'))).toContain('api is not running steadily');
+});
+
 it('does not vouch for the clients without the checks of Kafka', () => {
   const { checks, skipped } = selectChecks(allChecks, { fast: true, only: ['host.ssh'] });
   const reports = [...judge(checks, { evidence: oneDown, ms: {} }, resolved), ...skipped];
