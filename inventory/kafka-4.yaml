@@ -1,7 +1,7 @@
 # Kafka 4 in KRaft mode on three hosts, with TLS, SASL/SCRAM and ACLs, and without Spark.
 #   fams-ops provision -i inventory/kafka-4.yaml
 #   fams-ops client-config -i inventory/kafka-4.yaml --user shop
-# Reference for all keys: docs/inventory.md
+# Reference for all keys: docs/reference/inventory.md
 # yaml-language-server: $schema=schema.json
 cluster: fams
 hosts:

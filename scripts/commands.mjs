@@ -1,4 +1,4 @@
-// Generates docs/commands.md from oclif.manifest.json, and docs/json.md from results.mjs. With --check, only tests that they are up to date.
+// Generates docs/reference/commands.md from oclif.manifest.json, and docs/reference/json.md from results.mjs. With --check, only tests that they are up to date.
 import { readFile, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { format, resolveConfig } from 'prettier';
@@ -95,7 +95,7 @@ async function commandsPage({ commands }) {
 const subcommandsOf = (name, commands) => Object.keys(commands).filter((id) => id.startsWith(`${name}:`));
 const commandName = (id) => id.replaceAll(':', ' ');
 
-/** Lists the commands in the same order as docs/commands.md. */
+/** Lists the commands in the same order as docs/reference/commands.md. */
 function jsonPage({ commands: all }) {
   const names = HELP_COMMAND_GROUPS.flatMap(({ commands }) => commands).flatMap((name) => [name, ...subcommandsOf(name, all)]);
   return formatted([jsonIntro(), ...names.map(resultOf)].join('\n'));
@@ -187,10 +187,10 @@ for (const [name, wanted] of [
   ['commands.md', await commandsPage(manifest)],
   ['json.md', await jsonPage(manifest)],
 ]) {
-  const page = new URL(`../docs/${name}`, import.meta.url);
+  const page = new URL(`../docs/reference/${name}`, import.meta.url);
   if (!process.argv.includes('--check')) await writeFile(page, wanted);
   else if ((await readFile(page, 'utf8').catch(() => '')) !== wanted) {
-    process.stderr.write(`docs/${name} is out of date: run "node scripts/commands.mjs".\n`);
+    process.stderr.write(`docs/reference/${name} is out of date: run "node scripts/commands.mjs".\n`);
     process.exitCode = 1;
   }
 }

@@ -1,4 +1,4 @@
-// Renders docs/inventory.md from the inventory's JSON Schema, and docs/kafka-configs.md from the key tables of each Kafka generation.
+// Renders docs/reference/inventory.md from the inventory's JSON Schema, and docs/reference/kafka-configs.md from the key tables of each Kafka generation.
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { format, resolveConfig } from 'prettier';
@@ -21,12 +21,12 @@ kafka: { version: 4.4.0 } # omit for Kafka 0.8.2.1 with ZooKeeper
 
 - Quote a version that looks like a number: YAML reads \`2.10\` as 2.1. A number may be quoted too, or written as \`1_000\`.
 - Anchors, aliases and merge keys (\`<<: *defaults\`) work, up to 10,000 aliased values. A top-level key that starts with \`x-\` only holds anchors. A merge is shallow: a topic's own \`config\` replaces the whole merged one, unless it has a \`<<\` itself.
-- The inventory holds no secrets. Keys such as \`passwordEnv\` and \`passphraseEnv\` name environment variables, whose values may be in an [\`envFile\`](environments.md#keep-each-clusters-secrets-in-an-envfile).
-- [\`include\`](environments.md) merges several files. A required key may be in any of them, and a relative path belongs to the file that has it.
+- The inventory holds no secrets. Keys such as \`passwordEnv\` and \`passphraseEnv\` name environment variables, whose values may be in an [\`envFile\`](../configuration.md#keep-secrets-in-an-envfile).
+- [\`include\`](../configuration.md#share-files-among-clusters) merges several files. A required key may be in any of them, and a relative path belongs to the file that has it.
 - \`<home>\` stands for the host's \`paths.home\`.
-- For completion and validation in an editor, \`init\` copies [schema.json](../inventory/schema.json) beside the inventory and adds the line \`# yaml-language-server: $schema=fams-ops.schema.json\`. Copy it again after you update fams-ops.
+- For completion and validation in an editor, \`init\` copies [schema.json](../../inventory/schema.json) beside the inventory and adds the line \`# yaml-language-server: $schema=fams-ops.schema.json\`. Copy it again after you update fams-ops.
 
-Examples: [Kafka 4](../inventory/kafka-4.yaml), [production](../inventory/production.yaml), [Kafka Connect](../inventory/connect.yaml), a [primary](../inventory/east.yaml) and its [standby](../inventory/west.yaml), [Kafka 0.8](../inventory/article.yaml), [three nodes on one machine](../inventory/local.yaml).`;
+Examples: [Kafka 4](../../inventory/kafka-4.yaml), [production](../../inventory/production.yaml), [Kafka Connect](../../inventory/connect.yaml), a [primary](../../inventory/east.yaml) and its [standby](../../inventory/west.yaml), [Kafka 0.8](../../inventory/article.yaml), [three nodes on one machine](../../inventory/local.yaml).`;
 
 const CONFIGS_INTRO = `# Kafka, ZooKeeper and Spark configs
 
@@ -34,8 +34,8 @@ These are the keys that the [inventory](inventory.md) accepts under \`config:\`.
 
 - An unknown key is an error. To use one anyway, add it to \`allowUnknown\` in the same section. Topics have no \`allowUnknown\`.
 - Managed keys are derived from other settings, and cannot be set under \`config:\`.
-- Values are written as typed, except that booleans become lowercase, lists are joined with commas, and [units](configuration.md#durations-and-sizes) become plain numbers.
-- fams-ops overrides some upstream defaults: see [configuration.md](configuration.md). \`fams-ops render\` shows the resulting files.`;
+- Values are written as typed, except that booleans become lowercase, lists are joined with commas, and [units](../configuration.md#durations-and-sizes) become plain numbers.
+- fams-ops overrides some upstream defaults: see [defaults.md](defaults.md). \`fams-ops render\` shows the resulting files.`;
 
 const CONNECT_NOTE =
   'Set these under `connect.config`. Keys that start with `producer.`, `consumer.`, `admin.`, `key.converter.`, `value.converter.` or `header.converter.` are accepted too, except for TLS and SASL settings.';
@@ -49,8 +49,8 @@ export async function referencePages({ schema, generations, specsFor }) {
   const options = { ...(await resolveConfig(fileURLToPath(import.meta.url))), parser: 'markdown' };
   return {
     // Listed in .prettierignore: with its long descriptions, aligned columns would be unreadable in an editor.
-    'docs/inventory.md': inventoryPage(schema, newestFirst),
-    'docs/kafka-configs.md': await format(configsPage(newestFirst), options),
+    'docs/reference/inventory.md': inventoryPage(schema, newestFirst),
+    'docs/reference/kafka-configs.md': await format(configsPage(newestFirst), options),
   };
 }
 
@@ -77,12 +77,12 @@ function inventoryPage(schema, generations) {
     `A host can also override ${overridable.map(code).join(', ')}. In a component section, it can override \`heap\`, \`jvmOptions\`, \`ports\`, \`config\`, \`allowUnknown\` and \`dataDir\`. It inherits every key that it does not set.`,
     ...listSection('topics', topics),
     ...listSection('users', users),
-    'In each list, a trailing `*` matches a prefix. See [acls.md](acls.md).',
+    'In each list, a trailing `*` matches a prefix. See [access.md](../access.md).',
     ...listSection('applications', applications).map((text) => text.replace(/Config properties\. See \S+/, 'Spark properties.')),
-    'See [applications.md](applications.md).',
+    'See [applications.md](../applications.md).',
     ...sections.flatMap((name) => componentSection(name, rest[name], generations)),
     '## streaming',
-    'Settings for the producer and the calculator; see [streaming.md](streaming.md). `streaming: false` runs Kafka alone, without Spark roles and the example topics.',
+    'Settings for the producer and the calculator; see [hot-list.md](../hot-list.md). `streaming: false` runs Kafka alone, without Spark roles and the example topics.',
     keyTable(flatten(Object.entries(streaming.anyOf.at(-1).properties))),
   ]);
 }

@@ -41,17 +41,19 @@ function keysOf({ properties = {}, items, anyOf = [], oneOf = [] }, path) {
   ];
 }
 
+// A commit from before docs/reference has these pages in docs.
+const reference = git('ls-tree', '--name-only', commit, 'docs/reference').trim() || 'docs';
 const known = JSON.parse(readFileSync(FILE, 'utf8'));
-const limits = withSections(known.limits, 'docs/checks.md', /(?<=Limits: .*`)\w+(?=: )/g);
+const limits = withSections(known.limits, `${reference}/checks.md`, /(?<=Limits: .*`)\w+(?=: )/g);
 const hostChecks = matches(git('grep', '-hE', "^  id: 'host[.]", commit, '--', 'src'), /host\.[\w-]+/g).filter((id) => !(id in limits));
 const released = {
   ...known,
   release: JSON.parse(read('package.json')).version,
-  commands: withSections(known.commands, 'docs/commands.md', /(?<=^\| `(?:-\w, )?)--[\w-]+/gm),
+  commands: withSections(known.commands, `${reference}/commands.md`, /(?<=^\| `(?:-\w, )?)--[\w-]+/gm),
   inventory: union(known.inventory, keysOf(JSON.parse(read('inventory/schema.json')), [])).toSorted(),
   limits,
   hostChecks: union(known.hostChecks, hostChecks).toSorted(),
   metrics: union(known.metrics, matches(git('grep', '-h', 'fams_ops_', commit, '--', 'src'), /(?<=')fams_ops_\w+(?=')/g)).toSorted(),
-  errors: union(known.errors, matches(read('docs/errors.md'), /(?<=^\| `)[A-Z_]+(?=` +\| \d)/gm)).toSorted(),
+  errors: union(known.errors, matches(read(`${reference}/errors.md`), /(?<=^\| `)[A-Z_]+(?=` +\| \d)/gm)).toSorted(),
 };
 writeFileSync(FILE, await format(JSON.stringify(released), { ...(await resolveConfig(FILE)), parser: 'json' }));

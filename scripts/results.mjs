@@ -165,7 +165,7 @@ const TRANSACTION = {
   openMs: 12000,
 };
 
-/** By command. `notes` is a paragraph or a list. With `notesOnly`, docs/json.md omits the example. */
+/** By command. `notes` is a paragraph or a list. With `notesOnly`, docs/reference/json.md omits the example. */
 export const RESULTS = {
   backup: {
     example: {
@@ -379,7 +379,7 @@ export const RESULTS = {
     example: { connectors: [CONNECTOR], missing: [] },
     notes: [
       '`state` is what Connect reports. `status`, `message`, `fix` and `commands` are those of the checks `connect.tasks` and `connect.records`.',
-      '`version` is that of the plugin. `dropped` counts the skipped records that no dead letter topic holds. It and `deadLettered` are null while a worker still runs fams-ops 0.6.0.',
+      '`version` is that of the plugin. `dropped` counts the skipped records that no dead letter topic holds. It and `deadLettered` are null if a worker does not report them.',
       "`lag` is a sink's consumer lag in records, and null for a source. `records` counts from the start of the task.",
       '`missing` names the connectors of the inventory that do not exist yet.',
     ],
@@ -409,7 +409,7 @@ export const RESULTS = {
     },
     notes: [
       '`topic` is the value of `--topic`, or null.',
-      '`status` is one of the [statuses of `verify`](verify.md#statuses). `state` is `keeps-up`, `slow`, `stalled`, `unclaimed`, `stopped`, `not-running`, `not-consuming`, `lost-records`, `beyond-end` or `unknown`. A stalled group also has `stall`, with its `cause` (`consumer`, `rebalancing` or `transaction`) and the remedy in `fix`.',
+      '`status` is one of the [statuses of `verify`](monitoring.md#statuses). `state` is `keeps-up`, `slow`, `stalled`, `unclaimed`, `stopped`, `not-running`, `not-consuming`, `lost-records`, `beyond-end` or `unknown`. A stalled group also has `stall`, with its `cause` (`consumer`, `rebalancing` or `transaction`) and the remedy in `fix`.',
       '`type` is `classic`, `consumer`, `streams` or `share` on Kafka 4, and null on Kafka 0.8.',
       '`members` is null for a group whose consumers do not register.',
       '`lag` is in records. It excludes partitions without a committed offset (`withoutOffset`, holding `recordsWithoutOffset` records) and partitions that could not be read (`partitionsUnread`, explained in `unreadReasons`).',
@@ -549,7 +549,7 @@ export const RESULTS = {
       hasOffSiteCopy: true,
       problems: [],
     },
-    notes: '`startedBy` is `systemd` or `cron`. `problems` are as in [the webhook](alerts.md#the-webhook).',
+    notes: '`startedBy` is `systemd` or `cron`. `problems` are as in [the webhook](monitoring.md#the-webhook).',
   },
   'monitor run': { example: {}, notes: 'It prints its result when it is interrupted, and logs to stderr.' },
   'monitor silence': { example: { silencedUntil: '2026-12-24T10:00:00.000Z' }, notes: '`silencedUntil` is null after a duration of 0.' },
@@ -569,7 +569,7 @@ export const RESULTS = {
       pending: [],
     },
     notes:
-      '`state` is `running`, `stalled` or `stopped`. `incidents`, and the problems in `pending`, are as in [the webhook](alerts.md#the-webhook).',
+      '`state` is `running`, `stalled` or `stopped`. `incidents`, and the problems in `pending`, are as in [the webhook](monitoring.md#the-webhook).',
   },
   'monitor uninstall': { example: { removed: true, others: [] }, notes: "`others` has the inventories of this user's other monitors." },
   launch: {
@@ -587,7 +587,7 @@ export const RESULTS = {
     notes: [
       '`changes` counts the actions whose `outcome` is `changed`. Other outcomes are `ok` (already in the desired state), `failed`, `skipped` (by `--limit`) and `not-run`. `diff`, `outcome` and `ms` are optional.',
       '`notes` lists remarks that are not actions. Only in a plan, `pendingRemovals` lists the users with access that the inventory no longer declares, if there are any. `unreachable` lists the hosts for which nothing was planned or changed.',
-      '`warnings` is present if the plan has [any](changes.md), each with a `text`, `needsConfirmation` and a `kind`: `deletes-data`, `restores-access`, `removes-access`, `affects-clients`, `weakens-durability`, `reverts-application`, `splits-keys`, `superseded-inventory` or `other`.',
+      '`warnings` is present if the plan has [any](../configuration.md#changes-that-ask-first), each with a `text`, `needsConfirmation` and a `kind`: `deletes-data`, `restores-access`, `removes-access`, `affects-clients`, `weakens-durability`, `reverts-application`, `splits-keys`, `superseded-inventory` or `other`.',
       '`consoles` lists web UIs. `clients` is the result of `client-config`.',
       '`aside` summarizes a problem in the streaming tier, or is null. `next` is the suggested next command.',
       '`clients` and `verify` are null with `--plan`.',
@@ -725,7 +725,7 @@ export const RESULTS = {
       consoles: WEB_UIS,
     },
     notes: [
-      "`mirror` is null unless the cluster is in a [pair](failover.md). `role` is `primary` or `standby`, as its hosts record it. `lag` is the standby's; it is null if it could not be read, and `reason` says why.",
+      "`mirror` is null unless the cluster is in a [pair](../failover.md). `role` is `primary` or `standby`, as its hosts record it. `lag` is the standby's; it is null if it could not be read, and `reason` says why.",
       "A service's `state` is `running`, `starting`, `stopped`, `failed`, `absent`, or `unknown` if the host could not be read; `reason` says why, and for a `running` service why it was last restarted. While `starting`, `pid` is null: the service is waiting to start, or keeps exiting and is being retried. A `failed` service is not retried.",
       '`version` is the Kafka or Spark version that the process runs, or null if it is not running.',
       '`supervisor` is `systemd-user` or `detached`. `bootedBy` is `systemd`, `cron`, or null if nothing starts the service at boot.',
@@ -850,8 +850,8 @@ export const RESULTS = {
     notes: [
       '`target` is a host, `host/component`, a topic, `topic/partition`, `group/topic` or `cluster`.',
       '`status` is `ok`, `warn`, `crit`, `unknown` or `skip`. The overall status is never `skip`.',
-      '`fix` is the remedy as text, and `commands` has [its commands](verify.md#remedies) as data.',
-      '`causedBy` is present if the finding [follows from another](verify.md#causes-and-consequences).',
+      '`fix` is the remedy as text, and `commands` has [its commands](monitoring.md#findings-in-json) as data.',
+      '`causedBy` is present if the finding [follows from another](monitoring.md#findings-in-json).',
       '`tier` is `streaming` for a finding about Spark or the jobs, which the exit code of `provision` ignores, and otherwise `storage`.',
       '`--watch` prints one document per poll, with the poll number in `look` and the differences from the previous poll in `changes`.',
     ],

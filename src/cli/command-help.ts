@@ -4,7 +4,7 @@ import { COMMANDS_WITH_LIMIT } from './help-groups.js';
 
 type UsageSource = Pick<Command.Loadable, 'args' | 'flags' | 'strict' | 'usage'>;
 
-/** Returns the usage lines without the command name. Also used to generate docs/commands.md. */
+/** Returns the usage lines without the command name. Also used to generate docs/reference/commands.md. */
 export function commandUsageLines({ usage, args, flags, strict }: UsageSource): readonly string[] {
   if (usage !== undefined) return [usage].flat();
   const argTexts = Object.values(args).map(({ name, required }) => {

@@ -1,4 +1,4 @@
-/** Commands by task, for the root help and docs/commands.md. Subcommands such as `topics show` are listed with their parent. */
+/** Commands by task, for the root help and docs/reference/commands.md. Subcommands such as `topics show` are listed with their parent. */
 export const HELP_COMMAND_GROUPS: readonly { readonly title: string; readonly commands: readonly string[] }[] = [
   { title: 'Setup commands', commands: ['doctor', 'init', 'check', 'firewall', 'plan', 'provision', 'demo', 'bundle', 'render'] },
   {

@@ -57,7 +57,7 @@ export function renderStarterInventory(addresses: readonly string[], options: In
 
 const headerLines = ({ name, schema }: InitOptions): readonly string[] => [
   '# The desired state of the cluster. Preview changes with "fams-ops plan" and apply them with "fams-ops provision".',
-  '# Reference for all keys: inventory.md, in the documentation that "fams-ops --help" names.',
+  '# Reference for all keys: reference/inventory.md, in the documentation that "fams-ops --help" names.',
   '# The next line enables completion and validation in editors that support JSON Schema.',
   `# yaml-language-server: $schema=${schema}`,
   '',

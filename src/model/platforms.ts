@@ -1,4 +1,4 @@
-// The tested platforms. Each row is a suite, test/cluster/platform-ID.test.ts, and a row of the table in docs/platforms.md.
+// The tested platforms. Each row is a suite, test/cluster/platform-ID.test.ts, and a row of the table in docs/reference/platforms.md.
 
 export interface PlatformHost {
   readonly debian: 12 | 13;

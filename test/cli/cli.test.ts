@@ -251,12 +251,12 @@ describe('an unreachable host', () => {
   });
 });
 
-it('docs/commands.md and docs/json.md are up to date (run "node scripts/commands.mjs")', async () => {
+it('docs/reference/commands.md and docs/reference/json.md are up to date (run "node scripts/commands.mjs")', async () => {
   const script = fileURLToPath(new URL('../../scripts/commands.mjs', import.meta.url));
   expect(await sandbox.command([process.execPath, script, '--check']).ended).toEqual({ code: 0, stdout: '', stderr: '' });
 });
 
-it('command results match the examples in docs/json.md', async () => {
+it('command results match the examples in docs/reference/json.md', async () => {
   const show = async (...args: readonly string[]): Promise<unknown> => parseDocument(await cli.run(...args, '--json')).result;
   expectDocumented('render', await show('render', '-i', ARTICLE, '-o', 'shown'));
   expectDocumented('client-config', await show('client-config', '-i', ARTICLE));

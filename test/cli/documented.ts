@@ -1,4 +1,4 @@
-// Asserts that a result has the keys that docs/json.md shows for its command.
+// Asserts that a result has the keys that docs/reference/json.md shows for its command.
 import { expect } from 'vitest';
 import { fileURLToPath } from 'node:url';
 

@@ -200,7 +200,7 @@ describe('the alerts of monitor', () => {
   it('each have a scenario here and a row in the manual', () => {
     const alerts = [...new Set(VERSIONS.flatMap(alertsOf))].toSorted();
     expect(Object.keys(SCENARIOS).toSorted()).toEqual(alerts);
-    const manual = readFileSync(new URL('../../docs/monitoring.md', import.meta.url), 'utf8');
+    const manual = readFileSync(new URL('../../docs/reference/monitoring.md', import.meta.url), 'utf8');
     expect(alerts.filter((alert) => !manual.includes(`\`${alert}\``))).toEqual([]);
   });
 

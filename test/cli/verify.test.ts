@@ -11,7 +11,7 @@ import { parseExposition } from '../unit/views/parse-exposition.js';
 import { CliSandbox, parseDocument, CLI_PATH, type CliResult } from './cli-process.js';
 import { ResidentCli } from './resident-cli.js';
 
-const schema = JSON.parse(readFileSync(new URL('../../docs/verify.schema.json', import.meta.url), 'utf8')) as Schema;
+const schema = JSON.parse(readFileSync(new URL('../../docs/reference/verify.schema.json', import.meta.url), 'utf8')) as Schema;
 
 let sandbox: CliSandbox;
 let cli: ResidentCli;

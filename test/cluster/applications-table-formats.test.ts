@@ -1,4 +1,4 @@
-// The inventory and the script of docs/table-formats.md. delta-rs and PyIceberg read the tables.
+// The inventory and the script of docs/spark.md. delta-rs and PyIceberg read the tables.
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,8 +15,9 @@ import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 import { isMinioAvailable, S3, startMinio } from '../support/clients/minio.js';
 import { waitUntil } from '../support/runner/wait-until.js';
 
-const PAGE = readFileSync(new URL('../../docs/table-formats.md', import.meta.url), 'utf8');
-const blockOf = (language: string): string => new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\`$`, 'ms').exec(PAGE)?.[1] ?? '';
+const PAGE = readFileSync(new URL('../../docs/spark.md', import.meta.url), 'utf8');
+const SECTION = PAGE.split(/^## /m).find((text) => text.startsWith('Write to Delta Lake and Iceberg')) ?? '';
+const blockOf = (language: string): string => new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\`$`, 'ms').exec(SECTION)?.[1] ?? '';
 
 const READER = fileURLToPath(new URL('../support/applications/read-tables.py', import.meta.url));
 const READER_ENV = {

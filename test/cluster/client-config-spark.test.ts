@@ -69,7 +69,7 @@ it('works with a password, a certificate, a token and no login', { timeout: TIME
   writeInventory({ access: 'open' });
   await clientConfig(0);
 
-  sandbox.write('export.py', manualBlocks('spark-applications.md', 'python')[0] ?? '');
+  sandbox.write('export.py', manualBlocks('spark.md', 'python')[0] ?? '');
   sandbox.write('each.py', EACH_LOGIN);
   const java = [
     'java',

@@ -92,7 +92,7 @@ describe.skipIf(process.platform !== 'linux')('the demo', () => {
     expect(await services()).toEqual(before);
   });
 
-  it('supports every command, with the results that docs/json.md describes', async () => {
+  it('supports every command, with the results that docs/reference/json.md describes', async () => {
     for (const [command = '', ...args] of [
       ['plan'],
       ['provision'],

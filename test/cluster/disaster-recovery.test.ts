@@ -1,4 +1,4 @@
-// Recovers from losing the last in-sync replica and the majority of the ZooKeeper ensemble, with the commands from docs/replace-a-host.md.
+// Recovers from losing the last in-sync replica and the majority of the ZooKeeper ensemble, with the commands from docs/troubleshooting.md.
 import { readFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
@@ -8,7 +8,7 @@ const TOPIC = 'user-behavior-topic';
 
 /** Extracts the arguments of each fams-ops command in a section of that page. */
 async function documentedCommands(section: string): Promise<readonly (readonly string[])[]> {
-  const text = await readFile(new URL('../../docs/replace-a-host.md', import.meta.url), 'utf8');
+  const text = await readFile(new URL('../../docs/troubleshooting.md', import.meta.url), 'utf8');
   const [, body = ''] = text.split(`\n## ${section}\n`);
   const [sectionText = ''] = body.split('\n## ');
   return [...sectionText.matchAll(/^fams-ops (.+)$/gm)].map(([, args = '']) => args.split(' '));

@@ -1,4 +1,4 @@
-// Builds and submits the example application from docs/spark-applications.md with the commands on that page. Its ranking must match an
+// Builds and submits the example application from docs/spark.md with the commands on that page. Its ranking must match an
 // independent count, also after a host is lost and after resubmission.
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -11,7 +11,7 @@ import { clientCertificate } from '../support/clients/kafka-4-client.js';
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 import { waitUntil } from '../support/runner/wait-until.js';
 
-const PAGE = readFileSync(new URL('../../docs/spark-applications.md', import.meta.url), 'utf8');
+const PAGE = readFileSync(new URL('../../docs/spark.md', import.meta.url), 'utf8');
 const SECTION = PAGE.split(/^## /m).find((text) => text.startsWith('Java example for Spark 4')) ?? '';
 const TOPIC = 'user-behavior-topic';
 const TIMEOUT_MS = 300_000;
@@ -19,7 +19,7 @@ const TIMEOUT_MS = 300_000;
 /** Returns the first code block of the given language in the example's section. */
 function block(language: string): string {
   const [, text] = new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\`$`, 'ms').exec(SECTION) ?? [];
-  if (text === undefined) throw new Error(`The example in docs/spark-applications.md has no ${language} block`);
+  if (text === undefined) throw new Error(`The example in docs/spark.md has no ${language} block`);
   return text;
 }
 

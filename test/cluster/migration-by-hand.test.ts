@@ -1,4 +1,4 @@
-// Follows docs/migrate.md for a Kafka 0.8.2.1 cluster that a shell script has set up, as in the article.
+// Follows docs/upgrade.md for a Kafka 0.8.2.1 cluster that a shell script has set up, as in the article.
 import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -36,7 +36,7 @@ describeCluster('migration of a cluster built by hand', { hosts: HOSTS.length, g
 
   it('copies the records in two rounds, and a group continues where it was', async () => {
     const dir = join(bed.home, 'move');
-    const [, , ...words] = fromManual('migrate.md', 'backup ./move --bootstrap-server old1:9093 --command-config client.properties');
+    const [, , ...words] = fromManual('upgrade.md', 'backup ./move --bootstrap-server old1:9093 --command-config client.properties');
     const flags = words.map((word) => FOR_KAFKA_0_8[word] ?? word);
     const round = async (name: string, ...restoreFlags: readonly string[]): Promise<void> => {
       await source.produceKeyed(

@@ -1,4 +1,4 @@
-// Follows docs/migrate.md from real brokers of Kafka 2.8 and 3.9. Kafka's own tools compare the two clusters.
+// Follows docs/upgrade.md from real brokers of Kafka 2.8 and 3.9. Kafka's own tools compare the two clusters.
 // @module-tag mvn
 // @module-tag openssl
 // @module-tag linux

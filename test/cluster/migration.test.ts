@@ -1,4 +1,4 @@
-// Follows docs/migrate.md: a counting Kafka 0.8.2.1 cluster moves to Kafka 4 on the same three hosts.
+// Follows docs/upgrade.md: a counting Kafka 0.8.2.1 cluster moves to Kafka 4 on the same three hosts.
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
@@ -29,7 +29,7 @@ describeCluster('migration to Kafka 4', { hosts: 3, inventory, deploy: 'streamin
 
   /** Runs a command from the page. */
   const manual = <Command extends string>(command: Command, ...more: readonly string[]) => {
-    const [name, ...args] = fromManual('migrate.md', command);
+    const [name, ...args] = fromManual('upgrade.md', command);
     const flags = args.filter((arg) => arg !== '-i' && !arg.endsWith('.yaml')).map((arg) => (arg === './move' ? join(bed.home, arg) : arg));
     return (args.includes('old.yaml') ? old : next).succeedDespite(LATE_BATCHES, name, ...flags, '--yes', ...more);
   };

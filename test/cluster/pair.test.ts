@@ -114,7 +114,7 @@ describeCluster('a pair with a connector', { hosts: 2, generation: KAFKA_4, depl
     const [topic, address] = ['orders-customers', 'ann@example.org'];
     const [backup, restored] = [join(bed.home, 'backup'), join(bed.home, 'restored')];
     const env = { RESTIC_REPOSITORY: join(bed.home, 'restic'), RESTIC_PASSWORD: 'secret', RESTIC_CACHE_DIR: join(bed.home, 'cache') };
-    const [tombstone = '', search = '', forget = '', prune = ''] = manualBlocks('erasure.md', 'sh', 'Erase a customer');
+    const [tombstone = '', search = '', forget = '', prune = ''] = manualBlocks('topics.md', 'sh', 'Erase a customer');
     const shell = async (block: string): Promise<string> => {
       const script = block.replaceAll(' customers', ` ${topic}`).replaceAll('/backups/shop', backup);
       const define = `fams_ops() { ${east.fams.textArgv().slice(0, 2).join(' ')} "$@"; }`;

@@ -25,7 +25,7 @@ for (const host of [1, 2, 3]) net.createServer((client) => {
   require('stream').pipeline(client, broker, client, () => { client.destroy(); broker.destroy(); });
 }).listen(19090 + host, '${GATEWAY}');`;
 const STREAMS_USER =
-  manualBlocks('acls.md', 'yaml')
+  manualBlocks('access.md', 'yaml')
     .join('')
     .split('\n')
     .find((line) => line.includes('name: counter')) ?? '';
@@ -165,7 +165,7 @@ describeCluster('production settings', options, ({ bed, fams, faults, kcat }) =>
   it('adds tls once the client has both CAs', async () => {
     await write(ALL);
     expect((await fams.succeed('plan')).result.notes.join()).toContain('--keep-password');
-    await fams.succeed(...fromManual('tls.md', 'client-config --user shop --keep-password'), '--output', configFile('shop'));
+    await fams.succeed(...fromManual('security.md', 'client-config --user shop --keep-password'), '--output', configFile('shop'));
     await startProducer();
     expect(restarted(await fams.succeed('provision'))).toBe('kafka,kafka,kafka');
     expect((await fams.succeed('provision')).result.changes).toBe(0);
@@ -199,9 +199,9 @@ describeCluster('production settings', options, ({ bed, fams, faults, kcat }) =>
   });
 
   it("runs the manual's Streams application with exactly-once processing", async () => {
-    await fams.succeed(...fromManual('acls.md', 'client-config --user counter'), '--output', configFile('counter'));
+    await fams.succeed(...fromManual('access.md', 'client-config --user counter'), '--output', configFile('counter'));
     expect(await readFile(configFile('counter'), 'utf8')).toContain(`${GATEWAY}:19091`);
-    await writeFile(join(bed.home, 'Counter.java'), manualBlocks('acls.md', 'java').join(''));
+    await writeFile(join(bed.home, 'Counter.java'), manualBlocks('access.md', 'java').join(''));
     await writeFile(join(bed.home, 'orders.txt'), 'tea\nmilk\ntea\n');
     await fams.succeed('topics', 'produce', 'orders', join(bed.home, 'orders.txt'), '--header', 'source=test');
     expect((await kcat.records('orders'))[0]?.headers).toEqual(['source', 'test']);

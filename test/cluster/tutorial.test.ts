@@ -105,7 +105,7 @@ describeCluster('a new user', options, ({ bed }) => {
   });
 
   it('plans and provisions from CI', async () => {
-    await follow(...manualBlocks('ci.md', 'sh'));
+    await follow(...manualBlocks('configuration.md', 'sh', 'Deploy from CI'));
     // This cluster has only Kafka. launch-by-name runs the whole script.
     const job = CI_SCRIPT.replace(/^# Applications: .*/ms, '');
     const runner = 'SSH_KEY=$(cat ~/.ssh/id_ed25519) XDG_CACHE_HOME=~/.cache HOME=$(mktemp -d)';
@@ -118,15 +118,15 @@ describeCluster('a new user', options, ({ bed }) => {
   });
 
   describe('with an off-site backup', () => {
-    const PAGE = 'off-site-backup.md';
-    const [example = '', fetch = ''] = manualBlocks(PAGE, 'sh');
+    const SECTION = 'Schedule backups';
+    const [example = '', fetch = ''] = manualBlocks('backup.md', 'sh', SECTION);
     const setUp = (secretKey: string): string =>
       example.replace('https://s3.example.com', S3.url).replace('=ACCESS_KEY', `=${S3.accessKey}`).replace('=SECRET_KEY', `=${secretKey}`);
 
     it('stores no readable record in S3, and gets an alert if the copy fails', async () => {
       const objects = await startMinio(bed);
       const edit = "sed -i '/^monitor:/,$d' inventory/fams.yaml; cat >>inventory/fams.yaml";
-      await workstation.run(edit, 'kafka', manualBlocks(PAGE, 'yaml').join(''));
+      await workstation.run(edit, 'kafka', manualBlocks('backup.md', 'yaml', SECTION).join(''));
       await expect(follow(setUp('revoked'))).rejects.toThrow(/exit code 1.*signature/s);
       expect(await follow(setUp(S3.secretKey))).toContain('with an off-site copy');
       await workstation.run(`grep -rq '${RECORD}' /backups/shop`);

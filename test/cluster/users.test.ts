@@ -132,7 +132,7 @@ describe.skipIf(process.platform !== 'linux')('users with access: closed', () =>
 
   it("can connect with the manual's settings for any other client", { tags: ['jq'] }, async ({ skip }) => {
     if (missing['kcat'] !== undefined) skip(missing['kcat']);
-    const block = manualBlocks('acls.md', 'sh', 'Client configuration').find((one) => one.includes('ca.pem\nkcat')) ?? 'false';
+    const block = manualBlocks('access.md', 'sh', 'Client configuration').find((one) => one.includes('ca.pem\nkcat')) ?? 'false';
     const script = `set -e; fams-ops() { "$NODE" "$CLI" "$@" -i users.yaml; }\n${block}`;
     const variables = { NODE: process.execPath, CLI: CLI_PATH, BROKERS: brokers, PASSWORD: passwordIn('shop.kcat') };
     const { code, stdout, stderr } = await sandbox.command(['/bin/bash', '-c', script], { ...env, ...variables }).ended;

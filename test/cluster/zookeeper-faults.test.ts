@@ -20,7 +20,7 @@ const WATCH_MB = 200;
 /** The test disks are small: less than 1 GB free is normal, and a nearly full disk still has room for some writes. */
 const inventory = { verify: { 'host.disk': { warnMegabytes: 50, critPercent: 20 } } };
 
-const schema = JSON.parse(readFileSync(new URL('../../docs/verify.schema.json', import.meta.url), 'utf8')) as Schema;
+const schema = JSON.parse(readFileSync(new URL('../../docs/reference/verify.schema.json', import.meta.url), 'utf8')) as Schema;
 
 describeCluster('verify on Kafka 0.8', { hosts: 3, disk: '900m', inventory }, ({ bed, fams, faults, kcat }) => {
   const printed = (...args: readonly string[]) => bed.operator(fams.textArgv(...args), { timeoutMs: 120_000 });

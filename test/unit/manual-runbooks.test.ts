@@ -27,7 +27,7 @@ describe('a shell block', () => {
   it('of the manual deletes nothing after a command that failed', () => {
     const names = readdirSync(new URL('../../docs', import.meta.url), { recursive: true, encoding: 'utf8' });
     // The generated command reference has one block for the unrelated examples of a command.
-    const pages = ['../README.md', '../README.zh.md', ...names.filter((name) => name.endsWith('.md') && name !== 'commands.md')];
+    const pages = ['../README.md', '../README.zh.md', ...names.filter((name) => name.endsWith('.md') && name !== 'reference/commands.md')];
     const blocks = pages.flatMap((page) => manualBlocks(page, 'sh').map((block) => ({ page, block })));
     expect(blocks.length).toBeGreaterThan(100);
     expect(blocks.flatMap(({ page, block }) => unguardedDeletions(block).map((command) => `${page}: ${command}`))).toEqual([]);

@@ -25,14 +25,14 @@ describe('the table of platforms', () => {
   });
 
   it('is the table of the manual', () => {
-    const rows = read('docs/platforms.md').match(/^\| `.*(?=\|$)/gm) ?? [];
+    const rows = read('docs/reference/platforms.md').match(/^\| `.*(?=\|$)/gm) ?? [];
     const cells = rows.map((row) => row.split('|').slice(1));
     expect(cells.map((row) => row.map((cell) => cell.trim()))).toEqual(PLATFORMS.map(cellsOf));
   });
 
   it.each([
     ['README.md', /Java ([\d, ]+ and \d+) are \[tested\]/],
-    ['README.zh.md', /\[已测试\]\(docs\/platforms.md\) Java ([\d、]+ 和 \d+)/],
+    ['README.zh.md', /\[已测试\]\(docs\/reference\/platforms.md\) Java ([\d、]+ 和 \d+)/],
   ])('has the Java versions that %s calls tested', (page, claim) => {
     expect(claim.exec(read(page))?.[1]?.match(/\d+/g)?.map(Number)).toEqual(TESTED_JAVA_VERSIONS);
   });

@@ -35,7 +35,7 @@ export async function checkSoftwareAvailable(
   // The exporter has no bundle key in the inventory, so local archives cannot replace its download.
   const alternative = missing.has(JMX_EXPORTER)
     ? 'or copy the cache from a machine where you ran "fams-ops bundle"'
-    : `or set kafka.bundle and spark.bundle to local archives: see ${fileURLToPath(packageFileUrl('docs/inventory.md'))}`;
+    : `or set kafka.bundle and spark.bundle to local archives: see ${fileURLToPath(packageFileUrl('docs/reference/inventory.md'))}`;
   switch (maven.kind) {
     case 'works':
       return {

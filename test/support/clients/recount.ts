@@ -30,7 +30,7 @@ interface Sum {
 
 const LONGEST_LINE = 4096;
 const LONGEST_PAGE = 1024;
-/** page|clicks|minutes|like: a valid page view as docs/streaming.md defines it. */
+/** page|clicks|minutes|like: a valid page view as docs/reference/hot-list.md defines it. */
 const VIEW = /^([^|]*)\|(\d+)\|(\d+(?:\.\d+)?(?:[eE][+-]?\d+)?)\|(-1|0|1)$/;
 
 /** Totals for one day. */

@@ -26,9 +26,9 @@ export class Workstation {
     [this.bed, this.host] = [bed, host];
   }
 
-  /** Boots the machine, and installs the archive as docs/offline.md describes. It also gets Node, for the tutorial's application. */
+  /** Boots the machine, and installs the archive as docs/install.md describes. It also gets Node, for the tutorial's application. */
   async install(inventory: string): Promise<void> {
-    const [whileConnected = '', whileOffline = ''] = manualBlocks('offline.md', 'sh');
+    const [whileConnected = '', whileOffline = ''] = manualBlocks('install.md', 'sh', 'Install without internet access');
     const [dir] = await Promise.all([this.buildArchive(whileConnected, inventory), this.boot()]);
     await this.run('mkdir kafka inventory && cat >inventory/fams.yaml', '.', inventory);
     for (const name of (await readdir(dir)).filter((file) => file.startsWith('fams-ops-')))

@@ -40,7 +40,7 @@ it('says nothing of packages that fit, or that name no Spark', () => {
 });
 
 it('recommends what the manual has', () => {
-  const page = readFileSync(new URL('../../../docs/table-formats.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../docs/spark.md', import.meta.url), 'utf8');
   for (const text of Object.values(TABLE_FORMATS)) expect(page).toContain(text);
 });
 

@@ -1,4 +1,4 @@
-// Keeps docs/errors.md in sync with the error codes.
+// Keeps docs/reference/errors.md in sync with the error codes.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { ERROR_CODES } from '../../../src/errors/codes.js';
@@ -11,7 +11,7 @@ interface Entry {
   readonly retriable: boolean;
 }
 
-const page = readFileSync(new URL('../../../docs/errors.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../docs/reference/errors.md', import.meta.url), 'utf8');
 
 function entriesOf(text: string): readonly Entry[] {
   const rows = text.matchAll(/^\| `([A-Z_]+)` *\| (\d+) *\| (.*?) *\| (.*?) *\| (yes|no) +\|$/gm);
@@ -24,7 +24,7 @@ function entriesOf(text: string): readonly Entry[] {
   }));
 }
 
-describe('docs/errors.md', () => {
+describe('docs/reference/errors.md', () => {
   const entries = entriesOf(page);
 
   it('lists each error code once, with its exit code and whether it is retriable', () => {

@@ -46,7 +46,7 @@ describe('released names', () => {
   });
 
   it('error codes are still documented', () => {
-    const page = read('../../../docs/errors.md');
+    const page = read('../../../docs/reference/errors.md');
     expect(released.errors.filter((code) => !page.includes(`\`${code}\``))).toEqual([]);
   });
 
@@ -88,7 +88,7 @@ describe('released names', () => {
 
   it('commands and flags are still documented, or accepted but hidden', () => {
     const sections = new Map(
-      read('../../../docs/commands.md')
+      read('../../../docs/reference/commands.md')
         .split(/^(?=##)/m)
         .map((text) => [/^#+ (.*)/.exec(text)?.[1] ?? '', text]),
     );

@@ -163,5 +163,5 @@ it("posts the manual's JSON to a webhook", async () => {
     { URL: origin },
   );
   const body = server.requests.at(-1)?.body.replace(/"text":"[^"]*Remedy[^"]*"/, '"text":"The whole message"');
-  expect(JSON.parse(body ?? '')).toEqual(JSON.parse(manualBlocks('alerts.md', 'json').join('')));
+  expect(JSON.parse(body ?? '')).toEqual(JSON.parse(manualBlocks('reference/monitoring.md', 'json').join('')));
 });

@@ -1,4 +1,4 @@
-// Generates docs/checks.md from the check definitions. Update it with `npx vitest run checks-page -u`.
+// Generates docs/reference/checks.md from the check definitions. Update it with `npx vitest run checks-page -u`.
 import { fileURLToPath } from 'node:url';
 import { format, resolveConfig } from 'prettier';
 import { expect, it } from 'vitest';
@@ -8,7 +8,7 @@ import type { Check } from '../../../src/model/check.js';
 import { ANY_APPLICATION } from '../../../src/model/queries/applications.js';
 import { allChecks } from '../../../src/verify/select-checks.js';
 
-const PAGE = fileURLToPath(new URL('../../../docs/checks.md', import.meta.url));
+const PAGE = fileURLToPath(new URL('../../../docs/reference/checks.md', import.meta.url));
 const PARTS: readonly (readonly [string, string])[] = [
   ['host', 'Hosts'],
   ['kafka', 'Kafka'],
@@ -24,11 +24,11 @@ const PARTS: readonly (readonly [string, string])[] = [
 
 const HEAD = `# Health checks
 
-These are the checks that [\`fams-ops verify\`](verify.md) runs. \`fams-ops verify --explain CHECK\` prints the same descriptions, and
+These are the checks that [\`fams-ops verify\`](../monitoring.md#check-the-cluster) runs. \`fams-ops verify --explain CHECK\` prints the same descriptions, and
 \`fams-ops check --explain host\` describes the preflight checks.
 
 A check is skipped if it does not apply to the cluster's Kafka generation, or if no host has one of its roles. You can
-[change its limits](verify.md#change-a-threshold) in the inventory.
+[change its limits](../monitoring.md#change-a-threshold) in the inventory.
 `;
 
 /** The generations that run the check, newest first. */
@@ -59,7 +59,7 @@ function section(check: Check): string {
   return [`### ${id}`, `**${title}.** ${explain}`, facts.filter(Boolean).join(' ')].join('\n\n');
 }
 
-it('docs/checks.md is up to date', async () => {
+it('docs/reference/checks.md is up to date', async () => {
   const parts = PARTS.map(([prefix, title]) => {
     const checks = allChecks.filter(({ id }) => id.startsWith(`${prefix}.`));
     return [`## ${title}`, ...checks.map(section)].join('\n\n');

@@ -1,4 +1,4 @@
-// Validates the subset of JSON Schema that docs/verify.schema.json uses. An unsupported keyword is an error.
+// Validates the subset of JSON Schema that docs/reference/verify.schema.json uses. An unsupported keyword is an error.
 
 export type Schema = boolean | Readonly<Record<string, unknown>>;
 

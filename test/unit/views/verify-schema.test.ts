@@ -1,4 +1,4 @@
-// The JSON output of `verify` conforms to docs/verify.schema.json.
+// The JSON output of `verify` conforms to docs/reference/verify.schema.json.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { AppError } from '../../../src/errors/app-error.js';
@@ -8,7 +8,7 @@ import { diffCheckReports } from '../../../src/verify/changes.js';
 import { violations, type Schema } from './json-schema.js';
 import { allUnreachable, healthyOutcome, OUTCOMES } from './verify-outcomes.js';
 
-const schema = JSON.parse(readFileSync(new URL('../../../docs/verify.schema.json', import.meta.url), 'utf8')) as Schema;
+const schema = JSON.parse(readFileSync(new URL('../../../docs/reference/verify.schema.json', import.meta.url), 'utf8')) as Schema;
 const HEAD = { command: 'verify', cluster: 'fams' };
 
 /** Round-trips a value through JSON, as printing it does. */

@@ -14,7 +14,7 @@ export interface PackageMismatch {
   readonly mayWork: boolean;
 }
 
-/** The packages of docs/table-formats.md, which the tests run. */
+/** The packages of docs/spark.md, which the tests run. */
 export const TABLE_FORMATS = {
   spark: '4.1.4',
   delta: 'io.delta:delta-spark_4.1_2.13:4.4.1',

@@ -1,4 +1,4 @@
-// The saved checkpoints of applications. docs/backup-format.md describes their files; their content is the business of src/features/applications.
+// The saved checkpoints of applications. docs/reference/backup-format.md describes their files; their content is the business of src/features/applications.
 import { z } from 'zod';
 
 const count = z.int().min(0);

@@ -1,4 +1,4 @@
-// The JSON files of a backup directory, format 1. docs/backup-format.md describes them. fams-ops 0.5.0 writes no optional field.
+// The JSON files of a backup directory, format 1. docs/reference/backup-format.md describes them. fams-ops 0.5.0 writes no optional field.
 import { z } from 'zod';
 import { sumOf } from '../../../util/collections.js';
 import { checkpointEntrySchema } from './checkpoints.js';

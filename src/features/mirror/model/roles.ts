@@ -105,7 +105,7 @@ export function failoverTargetOf<S>([a, ofA]: readonly [S, MirrorRecord], [b, of
   return phase === null ? null : phase === 'handover' ? standby : primary;
 }
 
-/** The rows of the failover table in docs/design.md. */
+/** The rows of the failover table in docs/development/design.md. */
 export type FailoverState = 'standby' | 'handing-over' | 'taking-over' | 'opening' | 'primary' | 'superseded';
 
 const STATE_OF_PRIMARY = { handover: 'handing-over', takeover: 'taking-over', opening: 'opening' } as const;

@@ -1,4 +1,4 @@
-// Resolves a host's ssh_config from ~/.ssh/config and the system-wide file. docs/ssh-reference.md lists the supported directives.
+// Resolves a host's ssh_config from ~/.ssh/config and the system-wide file. docs/reference/ssh.md lists the supported directives.
 import { join } from 'node:path';
 import { expandHome, localUser, abbreviateHomeDir } from '../../paths.js';
 import { SshMatchExecRunner } from '../match-exec.js';

@@ -17,8 +17,8 @@ export const controllerReplaced = check({
   of: [CONTROLLER, 'kafka'],
   explain:
     'A replaced host that is powered on again has the same node ids as its replacement. After "fams-ops replace --with", the ' +
-    'controllers reject connections from its IP address, and its connection attempts are a warning. If they do not reject it, as ' +
-    'after a replacement by fams-ops 0.4.0, it is critical: two controllers compete for the same place in the quorum, and the old ' +
+    'controllers reject connections from its IP address, and its connection attempts are a warning. If they do not reject it, ' +
+    'it is critical: two controllers compete for the same place in the quorum, and the old ' +
     'broker can register with stale data whenever its replacement restarts. The check compares the directory ids and addresses in the ' +
     'metadata quorum with those on the hosts.',
   judge: ({ controllers, controllerConnections: { connected, rejected }, facts }, { cluster, trust }, placed) => {

@@ -19,7 +19,7 @@ describe('generated files are up to date ("npm run schema" writes them)', () => 
     expect(readFileSync(root('inventory/schema.json'), 'utf8')).toBe(editorSchemaText(componentSpecs));
   });
 
-  it('docs/inventory.md and docs/kafka-configs.md', async () => {
+  it('docs/reference/inventory.md and docs/reference/kafka-configs.md', async () => {
     const { referencePages } = (await import(root('scripts/reference.mjs'))) as {
       readonly referencePages: (input: object) => Promise<Readonly<Record<string, string>>>;
     };
@@ -28,7 +28,7 @@ describe('generated files are up to date ("npm run schema" writes them)', () => 
       generations: kafkaGenerations,
       specsFor: componentSpecsFor,
     });
-    expect(Object.keys(pages)).toEqual(['docs/inventory.md', 'docs/kafka-configs.md']);
+    expect(Object.keys(pages)).toEqual(['docs/reference/inventory.md', 'docs/reference/kafka-configs.md']);
     for (const [path, text] of Object.entries(pages)) expect(readFileSync(root(path), 'utf8')).toBe(text);
   });
 });

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { compileLogFormat } from '../../../../src/model/log-format/compile.js';
 import { Random } from '../../../world/random.js';
 
-const MANUAL = readFileSync(new URL('../../../../docs/log-formats.md', import.meta.url), 'utf8');
+const MANUAL = readFileSync(new URL('../../../../docs/reference/log-formats.md', import.meta.url), 'utf8');
 const inManual = (server: string): string => new RegExp(`^${server}.*?\`\`\`text\n(.*?)\n`, 'ms').exec(MANUAL)?.[1] ?? '';
 
 const IP = '203.0.113.9';

@@ -83,7 +83,7 @@ const finishWith =
 const finishTakeover = finishWith((member, record, context) => takeOver(member, record, record.epoch, context));
 const unblockWrites = finishWith((member, _record, context) => unblockNewPrimary(member, context));
 
-/** The table in docs/design.md. */
+/** The table in docs/development/design.md. */
 const DECISIONS: Readonly<Record<FailoverState, Readonly<Record<FailoverMode, Decider>>>> = {
   standby: { planned: decideHandover, 'source-lost': decideTakeover, abort: decideAbort },
   'handing-over': { planned: refuseUnfinished, 'source-lost': refuseUnfinished, abort: decideAbort },
