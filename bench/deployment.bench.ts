@@ -39,7 +39,10 @@ describeCluster(
     }
 
     async function rsyncAndStart(name: string): Promise<void> {
-      const [ssh, to] = [['ssh', '-i', bed.keyFile], `fams@${bed.address(1)}`];
+      const [ssh, to] = [
+        ['ssh', '-i', bed.keyFile, '-oStrictHostKeyChecking=no', '-oUserKnownHostsFile=/dev/null'],
+        `fams@${bed.address(1)}`,
+      ];
       const remote = `--rsync-path=LD_LIBRARY_PATH=${RSYNC_DIR} ${RSYNC_DIR}/rsync`;
       expect(await bed.operator(['rsync', '-a', '--delete', '-e', ssh.join(' '), remote, pathOf(name), `${to}:`])).toMatchObject({
         code: 0,

@@ -13,5 +13,5 @@ export const HELP_COMMAND_GROUPS: readonly { readonly title: string; readonly co
 /** Every command parses --limit, but only these restrict their work to those hosts, so only their help lists it. */
 export const COMMANDS_WITH_LIMIT: readonly string[] = [
   ...['firewall', 'plan', 'provision', 'render', 'history', 'logs'],
-  ...['start', 'stop', 'restart', 'exec', 'destroy', 'launch', 'feed', 'submit', 'applications:reset'],
+  ...['start', 'stop', 'restart', 'exec', 'destroy', 'launch', 'feed', 'submit', 'applications:reset', 'restore'],
 ];

@@ -1,5 +1,5 @@
 // backup --forget, --keep for a deleted compacted topic, and what a restore says about purged records.
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -30,6 +30,11 @@ beforeEach(async () => {
 afterEach(() => rmSync(dir, { recursive: true }));
 
 describe('--forget', () => {
+  it('refuses a directory without a backup, and leaves it empty', async () => {
+    const other = join(dir, 'misspelt');
+    expect([await backUp(FORGET, new Commands(other, cluster, false)), existsSync(other)]).toEqual(['USAGE', false]);
+  });
+
   it('keeps only what Kafka has, and does not count purged records as lost', async () => {
     write(cluster, 'orders', ['joe', 'kim']);
     purge(4);

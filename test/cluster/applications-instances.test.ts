@@ -1,5 +1,5 @@
 // A service on two hosts, through the events of an ordinary week. A client that polls both hosts judges, and kcat counts its output.
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { askService, SERVICE, watchService, writeService } from '../support/applications/service.js';
@@ -120,6 +120,41 @@ describeGenerations('a service with two instances', optionsFor, ({ bed, fams, fa
     expect(await faults.run(3, ['cat', `${BASE}/spark/applications/api/data.txt`])).toBe('intact');
   });
 
+  it('fails the launch if the first instance crashes while the second is updated', async () => {
+    write('v6b', 'threading.Timer(2.5, os._exit, [3]).start() if not os.path.exists("/tmp/odd") else time.sleep(4)');
+    await fams.fail(1, 'SERVICE_FAILED', 'launch', 'api');
+    expect(await versions()).toEqual(['v6', 'v6']);
+    write('v6', 'import socketserver');
+    await withoutOutage(() => launch('api'));
+  });
+
+  it('keeps its version through a start at which its port is taken', async () => {
+    const squat = 'python3 -m http.server 3000 >/dev/null 2>&1 & echo $! >/tmp/squatter';
+    const onHost3 = ['api', '--limit', bed.address(3)] as const;
+    await fams.succeed('stop', ...onHost3);
+    await faults.run(3, ['sh', '-c', squat]);
+    await expect.poll(async () => (await bed.user(3, ['bash', '-c', ': </dev/tcp/127.0.0.1/3000'])).code, POLL).toBe(0);
+    expect((await fams.fail(1, 'SERVICE_FAILED', 'start', ...onHost3)).what).toContain('another process listens');
+    await faults.run(3, ['sh', '-c', 'kill $(cat /tmp/squatter)']);
+    await fams.succeed('restart', ...onHost3);
+    expect((await fams.succeed('applications')).result.applications.map(({ failedUpdate }) => failedUpdate)).toEqual([null, null]);
+  });
+
+  it('gets the files of one instance back from a backup while the other serves', async () => {
+    const backup = join(bed.home, 'backup');
+    const startsOn = async (host: number): Promise<number> => Number((await askService(bed, [host])).join().split(' ')[1]);
+    const [own, other] = [await startsOn(3), await startsOn(2)];
+    await fams.succeed('backup', backup);
+    await withoutOutage(async () => {
+      await fams.succeed('restart', 'api');
+      await fams.succeed('stop', 'api', '--limit', bed.address(3));
+      await fams.fail(5, 'RISK_REFUSED', 'restore', backup, '--applications', 'api', '--yes');
+      await fams.succeed('restore', backup, '--applications', 'api', '--limit', bed.address(3), '--yes');
+      await launch();
+    });
+    expect([await startsOn(3), await startsOn(2)]).toEqual([own + 1, other + 1]);
+  });
+
   it('stops no last ready instance', async () => {
     await faults.run(3, ['touch', '/tmp/sick']);
     await expect.poll(async () => (await fams.run('verify', '--fast')).stdout, POLL).toMatch(/1 of 2[^]*status 503|status 503[^]*1 of 2/);
@@ -153,6 +188,20 @@ describeGenerations('a service with two instances', optionsFor, ({ bed, fams, fa
     await fams.writeInventory({ applications: onlyOnHost3 });
     await withoutOutage(launch);
     expect(await askService(bed, HOSTS)).toEqual(['down', last]);
+  });
+
+  it('lets before see the files that it had before its removal', async () => {
+    const counter = { ...idle, name: 'counter', file: 'counter', before: ['sh', 'count.sh'] };
+    writeBesideInventory(
+      fams,
+      'counter/count.sh',
+      'echo run >>"$(dirname "$(readlink count.sh)")/db"; cat "$(dirname "$(readlink count.sh)")/db" >/tmp/db',
+    );
+    for (const applications of [[...onlyOnHost3, counter], onlyOnHost3, [...onlyOnHost3, counter], onlyOnHost3]) {
+      await fams.writeInventory({ applications });
+      await launch('counter');
+    }
+    expect(await faults.run(2, ['cat', '/tmp/db'])).toBe('run\nrun\n');
   });
 
   it('stops a neighbour that exceeds its memory or fills the disk of the broker', async () => {

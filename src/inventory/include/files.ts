@@ -63,8 +63,9 @@ export const singleFile = (text: string, path: string): InventoryFiles => ({
 export async function followIncludes(text: string, path: string, id: string, options: IncludeOptions): Promise<InventoryFiles> {
   const walk = new IncludeWalk(options);
   const top = await walk.visit(path, id, text);
-  const { order, files, patterns, faults } = walk;
-  return { top, included: order.slice(0, -1), selection: { files: [...files], patterns }, faults };
+  const { order, files, patterns, faults, nearMisses } = walk;
+  const missed = [...nearMisses].flatMap(([file, found]) => (files.has(file) ? [] : [found]));
+  return { top, included: order.slice(0, -1), selection: { files: [...files], patterns }, faults: [...faults, ...missed] };
 }
 
 type EntryFaults = readonly Pick<IncludeFault, 'message' | 'hint'>[];
@@ -76,6 +77,8 @@ class IncludeWalk {
   readonly files = new Set<string>();
   readonly patterns: FilePattern[] = [];
   readonly faults: IncludeFault[] = [];
+  /** The files that a pattern would match with the other extension of YAML. Leaving one out would silently remove all that it declares. */
+  readonly nearMisses = new Map<string, IncludeFault>();
   private readonly byId = new Map<string, InventoryFile>();
   private readonly ancestors: InventoryFile[] = [];
   private readonly options: IncludeOptions;
@@ -94,13 +97,13 @@ class IncludeWalk {
     this.bytes += Buffer.byteLength(text);
     this.ancestors.push(file);
     for (const [at, entry] of entriesOf(yaml.value))
-      for (const found of await this.follow(entry, file)) this.faults.push({ file, path: at, ...found });
+      for (const found of await this.follow(entry, file, at)) this.faults.push({ file, path: at, ...found });
     this.ancestors.pop();
     this.order.push(file);
     return file;
   }
 
-  private async follow(entry: unknown, from: InventoryFile): Promise<EntryFaults> {
+  private async follow(entry: unknown, from: InventoryFile, at: KeyPath): Promise<EntryFaults> {
     if (typeof entry !== 'string' || entry === '' || validatePlainText(entry) !== undefined)
       return fault('must be a path or a pattern', "Use a list such as [base.yaml, 'teams/*.yaml'].");
     if (/^\w+:\/\//.test(entry)) return fault('is a URL', 'Keep the file beside the inventory, and use its path.');
@@ -115,6 +118,11 @@ class IncludeWalk {
     if (typeof matches === 'string') return fault(`cannot be searched for: ${matches}`, 'Fix that, or narrow the pattern.');
     if (matches.length === 0)
       return fault(`matches no file in ${pattern.directory}`, 'Correct or remove the pattern. It is relative to the file that has it.');
+    const glob = pattern.glob.replace(/\.ya?ml$/, (own) => (own === '.yml' ? '.yaml' : '.yml'));
+    const hint = 'Rename that file, or add it to include. If it is no part of the inventory, move it elsewhere.';
+    for (const path of glob === pattern.glob ? [] : await this.options.reader.list({ ...pattern, glob }).catch(() => []))
+      if (!this.byId.has(path))
+        this.nearMisses.set(path, { file: from, path: at, message: `leaves out ${path} only for its extension`, hint });
     const faults = [];
     for (const path of matches.toSorted()) faults.push(...(await this.include(path, from, pattern)));
     return faults;

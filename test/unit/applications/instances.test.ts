@@ -1,6 +1,8 @@
-// The keys of a service, and the script of `before`.
+// The keys of a service, the script of `before`, and the saved files of each instance.
 import { expect, it } from 'vitest';
 import { AppError } from '../../../src/errors/app-error.js';
+import { matchSavedInstances } from '../../../src/features/applications/flows/restore/instances.js';
+import { checkpointIdOf } from '../../../src/features/applications/model/checkpoint.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
 import { clusterWith, HOSTS, totalsOf } from '../../support/applications/fixtures.js';
 
@@ -25,4 +27,16 @@ it("runs before with a Python application's own interpreter", () => {
   const keys = { type: 'python', file: 'a.py', python: '/opt/python', before: ['python', 'manage.py'] };
   const { placed, paths } = totalsOf(resolveClusterFromInventory(clusterWith(keys)));
   expect(placed.layout.files.find(({ path }) => path === paths.beforeScript)?.text).toContain('set -- /opt/python manage.py\n');
+});
+
+it.each([
+  ['a b', 'api api_2'],
+  ['b a', 'api_2 api'],
+  ['b', 'api_2'],
+  ['c a', 'api_2 api'],
+  ['c d e', 'api api_2 api_3'],
+])('restores the instances of hosts a and b to %s as %s', (hosts, ids) => {
+  const own = hosts.split(' ').map((host, i) => ({ id: checkpointIdOf('api', i), next: { host } }));
+  const saved = ['a', 'b'].map((host, i) => ({ id: checkpointIdOf('api', i), host }));
+  expect(matchSavedInstances(own, saved).join(' ')).toBe(ids);
 });

@@ -104,6 +104,7 @@ describe('problems', () => {
     ],
     [{ 'teams/a.yaml': 'include: [../top.yaml]' }, 'teams/a.yaml:1 include[0] forms a cycle: top.yaml -> teams/a.yaml -> top.yaml'],
     [{ 'top.yaml': TOP.replace('*.yaml', '*.yml') }, 'top.yaml:1 include[1] matches no file in teams'],
+    [{ 'teams/new.yml': 'topics: []' }, 'top.yaml:1 include[1] leaves out teams/new.yml only for its extension'],
     [{ 'teams/a.yaml': '\ninclude: base.yaml' }, 'teams/a.yaml:2 include cannot read teams/base.yaml: no such file'],
     [{ 'base.yaml': 'include: [teams]' }, 'base.yaml:1 include[0] cannot read teams: it is a directory'],
     [{ 'base.yaml': 'include: [/dev/zero]' }, 'base.yaml:1 include[0] cannot read /dev/zero: it is not a regular file'],

@@ -65,7 +65,7 @@ function checkpointOf({ application, observed, failovers }: Omit<Subject, 'hosts
     program: usesSpark(application) ? null : programOf(subject, current, next),
     isCache: application.state === 'cache',
     mayHaveQueries: usesSpark(application) && sparkGenerationOf(cluster).hasStructuredStreaming,
-    isWorking: cluster.hosts.some(isWorkingOn),
+    isWorking: hosts.some(isWorkingOn),
     isScheduled: application.everyMs !== null,
     isHostReachable: facts.has(next.name),
     current: siteOf(subject, current),

@@ -117,7 +117,13 @@ async function changeInstances(
 
 async function confirm({ component, host }: ActionOfKind<'application-confirm'>, context: ClusterExecutorContext): Promise<ExecutorResult> {
   const { resolved, live, signal } = context.cluster;
-  const { rejection, isOnTrial } = await readApplicationReport(context.session, { base: context.base, component }, signal);
+  const report = await readApplicationReport(context.session, { base: context.base, component }, signal);
+  const { rejection, isOnTrial } = report;
+  // The host rejects the version only at its next start.
+  if (rejection === null && isOnTrial && report.isInBackoff && findApplication(resolved.cluster, component)?.hosts !== undefined) {
+    const error = applicationFailedError(applicationNameOf(component), host, `on ${host} has failed`, report.lastFailure, null);
+    return { result: 'failed', error };
+  }
   const placed = resolved.placed.find(({ instance }) => instance.component === component && instance.host.name === host);
   const situation = rejection === null ? { isRolledBack: isOnTrial } : { crashedWithinMs: FALLBACK_MS, failure: rejection.summary };
   const problem = placed === undefined ? null : await readAccessProblem(placed, resolved, live, situation);

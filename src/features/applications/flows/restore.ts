@@ -20,6 +20,7 @@ import { batchIdWarnings, ONLY_STRUCTURED_QUERIES, sinksOf, startOverHint, unsav
 import { isInReach, isOnDisk } from '../model/places.js';
 import type { StoredQuery } from '../model/queries.js';
 import { refuseCheckpointsInUse } from './restore/in-use.js';
+import { instancesToRestore } from './restore/instances.js';
 import { noSavedStateError, runningError, unchanged } from './restore/outcomes.js';
 import { planProgramRestore } from './restore/program.js';
 import { chooseSavedCheckpoint, type Candidate } from './restore/saved.js';
@@ -44,8 +45,8 @@ export async function planCheckpointRestores(
   const declared = applications.map(({ name }) => name);
   refuseUnknown('application', context.named, declared);
   const plans: ApplicationRestore[] = [];
-  // The instances share their groups. The first one was saved first and is restored last, so that no instance misses a record.
-  const instances = [...groupBy(applications, ({ name }) => name).values()].flatMap((own) => own.toReversed());
+  const byName = [...groupBy(applications, ({ name }) => name).values()];
+  const instances = (await Promise.all(byName.map((own) => instancesToRestore(own, context)))).flat();
   for (const application of instances) {
     const { name, program } = application;
     const plan = (ofQueries: typeof planNamed): Promise<ApplicationRestore> =>
@@ -66,7 +67,7 @@ export async function planCheckpointRestores(
   const changed = applications.filter(({ name }) => plans.some((plan) => plan.name === name && plan.apply !== null));
   await refuseCheckpointsInUse(changed, context);
   const saved = new Set(context.isWholeBackup ? (await locatedEntriesOf(context.backups)).map(({ application }) => application) : []);
-  const undeclared = [...saved].filter((id) => !applications.some((one) => one.id === id));
+  const undeclared = [...saved].filter((id) => !instances.some((one) => one.id === id));
   return [
     ...[...groupBy(plans, ({ name }) => name).values()]
       .map(combined)

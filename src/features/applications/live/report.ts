@@ -16,6 +16,8 @@ export interface ApplicationReport {
   readonly isServing: boolean;
   /** False if it is not installed, was stopped, or keeps failing, so that waiting for it is pointless. */
   readonly isExpectedUp: boolean;
+  /** Whether its process has exited, and the supervisor is about to start another. */
+  readonly isInBackoff: boolean;
   /** How often the process has exited under its current supervisor. */
   readonly exits: number;
   /** Whether any version has ever started on this host. */
@@ -50,6 +52,7 @@ export function parseApplicationReport(output: string): ApplicationReport {
     state: current,
     isServing: isReady(current) && Number(file('now')) * 1000 - Date.parse(current?.at ?? '') < FRESH_MS,
     isExpectedUp: (file('child') !== null || isInBackoff) && file('down') === null && file('failing') === null && current?.state !== 'held',
+    isInBackoff,
     isFinished: file('finished') !== null,
     exits: Number(file('restarts')) + (isInBackoff ? 1 : 0),
     hasFallback: (file('versions/fallbacks') ?? '') !== '',

@@ -80,7 +80,7 @@ export interface ApplicationCheckpoint {
   readonly program: PlainProgram | null;
   /** Whether it has `state: cache`. */
   readonly isCache: boolean;
-  /** Whether a process on any host may commit a batch. */
+  /** Whether a process may commit a batch: that of this instance, or without `hosts` one on any host. */
   readonly isWorking: boolean;
   /** Whether it has `every`. */
   readonly isScheduled: boolean;

@@ -7,7 +7,11 @@ import { savedProgramGroupSchema, type GroupAccess } from './program-groups.js';
 import { RECORD_FILE } from './queries.js';
 
 /** A backup stores it beside the parts of the archive. */
-export const programDescriptionSchema = z.object({ kind: z.literal('program'), groups: z.array(savedProgramGroupSchema).readonly() });
+export const programDescriptionSchema = z.object({
+  kind: z.literal('program'),
+  host: z.string().optional(),
+  groups: z.array(savedProgramGroupSchema).readonly(),
+});
 
 export type ProgramDescription = Readonly<z.output<typeof programDescriptionSchema>>;
 

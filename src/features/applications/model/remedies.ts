@@ -24,7 +24,7 @@ export function checkpointRemedy(
   const restart = conditional(changes('fams-ops restart', name, ...flags));
   const startOver = remedy`To start over without the state, run ${resetCommandOf(name, ...flags)}.`;
   const byHand = remedy`If you have the right checkpoint, replace that directory with it and run ${restart}.`;
-  const restore = conditional(changes('fams-ops restore DIR --applications', name));
+  const restore = conditional(changes('fams-ops restore DIR --applications', name, ...flags));
   const fromBackup = remedy`To get it from a backup, run ${restore}, then ${launch}.`;
   switch (problem) {
     case 'missing':

@@ -70,6 +70,7 @@ export function planRollout(instances: readonly PlannedInstance[], scope: Rollou
         start,
         ...planConfirmation(deployed),
       ]),
+      ...steps.slice(0, -1).flatMap(({ deployed }) => planConfirmation(deployed).map(asRepeated)),
       ...updating.map((one) => ({ ...headOf(one, 'application-commit'), summary: `complete the update of ${one.application.name}` })),
     ],
     gates: steps.map((step) => gateOf(step, scope)),
@@ -143,6 +144,9 @@ function planRetry(one: DeployedApplication): readonly Action[] {
   const summary = `forget that the last update of ${one.application.name} has failed`;
   return one.rejection === null ? [] : [{ ...headOf(one, 'application-retry'), summary }];
 }
+
+/** An instance can fail while the later ones are updated. */
+const asRepeated = (action: Action): Action => ({ ...action, id: `${action.id}/again`, summary: `${action.summary}, once more` });
 
 /** A new application has no earlier version to fall back to. */
 function planConfirmation(one: DeployedApplication): readonly Action[] {

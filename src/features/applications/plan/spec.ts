@@ -38,7 +38,8 @@ const SMALL_LAUNCHER_HEAP = '48m';
 
 /** For a launcher whose program is a child process. It starts faster and stays under 100 MB without Log4j 2 and the C2 compiler. */
 const smallLauncherFlags = ({ java }: Instance): readonly string[] => [
-  ...sparkDriverJvmFlags(java, SMALL_LAUNCHER_HEAP),
+  // The probe of `ready` needs IPv6 for a program that listens on ::1, as Node does for "localhost".
+  ...sparkDriverJvmFlags(java, SMALL_LAUNCHER_HEAP).filter((flag) => !flag.includes('preferIPv4Stack')),
   ...['-Xms8m', '-Xmn2m', '-XX:+UseSerialGC', '-XX:-UsePerfData', JIT_C1_ONLY_FLAG, '-XX:CICompilerCount=1'],
   ...['-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider', '-Dslf4j.internal.verbosity=ERROR'],
 ];

@@ -131,6 +131,8 @@ export interface CheckpointRestoreContext extends Pick<RestoreScope, 'until'> {
   readonly backups: readonly Backup[];
   /** By --applications. */
   readonly named: readonly string[];
+  /** The hosts of --limit, whose instances alone are restored. */
+  readonly limit?: readonly string[] | undefined;
   readonly isWholeBackup: boolean;
   /** Those that this run restores under their own name. */
   readonly topics: readonly string[];

@@ -81,6 +81,10 @@ export interface RestoreResult {
 }
 
 export async function restore(options: RestoreOptions, features: BackupFeatures): Promise<Outcome<RestoreResult>> {
+  if (options.limit.length > 0 && (options.applications.length === 0 || options.topics.length > 0))
+    throw new AppError('USAGE', '--limit selects the instances of --applications, and cannot limit a restore of topics.', {
+      todo: ['Restore the topics without --limit.'],
+    });
   const backup = await openBackupForRestore(resolve(options.dir), options.allowDataLoss);
   // Reports a wrong --topics or --as before connecting to any host.
   selectTopics(combineBackups(backup, { ...options, cluster: null, begunFrom: () => undefined }), options);

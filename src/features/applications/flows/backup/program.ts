@@ -40,7 +40,7 @@ export async function planProgramBackup(
   return {
     read: (isKnown) => ({
       files: program.current.copy(files, whilePaused, isKnown),
-      description: (): ProgramDescription => ({ kind: 'program', groups }),
+      description: (): ProgramDescription => ({ kind: 'program', host: current.host, groups }),
     }),
     notes: [],
     missing,

@@ -23,7 +23,11 @@ export const noSavedStateError = (
     todo: [...warnings, hint, startOverHint(name)],
   });
 
-export const runningError = (name: string): AppError =>
-  new AppError('RISK_REFUSED', `Application ${name} is running. Nothing was changed.`, {
-    todo: [`To replace its state with that of the backup, run "fams-ops stop ${name}" first.`],
+/** @param host of one instance among several */
+export const runningError = (name: string, host?: string): AppError =>
+  new AppError('RISK_REFUSED', `Application ${name} is running${host === undefined ? '' : ` on ${host}`}. Nothing was changed.`, {
+    todo: [
+      `To replace its state with that of the backup, run "fams-ops stop ${name}" first.`,
+      ...(host === undefined ? [] : ['To restore only an instance that is stopped or held, name its host with --limit.']),
+    ],
   });

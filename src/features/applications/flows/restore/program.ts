@@ -4,8 +4,8 @@ import type { ApplicationRestore, CheckpointRestoreContext } from '../../../back
 import { filesOf, type SavedCheckpoint } from '../../../backup/live/checkpoint-files.js';
 import { matchesAnyPattern } from '../../../../model/queries/topic-patterns.js';
 import { formatList } from '../../../../util/text.js';
-import type { ApplicationCheckpoint } from '../../model/checkpoint.js';
 import { classifyFiles, programDescriptionSchema, type PlainProgram, type ProgramDescription } from '../../model/program-state.js';
+import type { RestoredInstance } from './instances.js';
 import { noSavedStateError, runningError, unchanged } from './outcomes.js';
 import { commitGroupPositions, describeGroupPositions, translateProgramGroups, type GroupPosition } from './program-offsets.js';
 import { chooseSaved } from './saved.js';
@@ -18,8 +18,11 @@ interface SavedState {
   readonly translation: Translation;
 }
 
+const OFFSETS_STAY =
+  'Its other instances go on, so the offsets of their groups stay, and the restored files lack what it has processed since the backup.';
+
 export async function planProgramRestore(
-  application: ApplicationCheckpoint,
+  application: RestoredInstance,
   program: PlainProgram,
   context: CheckpointRestoreContext,
 ): Promise<ApplicationRestore> {
@@ -33,10 +36,10 @@ export async function planProgramRestore(
   if (isNamed) {
     if (chosen === null && id !== name) return unchanged(name, ...warnings, `The backup has no files of its instance on ${next.host}.`);
     if (chosen === null) throw noSavedStateError(name, context, warnings);
-    if (isWorking) throw runningError(name);
+    if (isWorking) throw runningError(name, application.hasSiblings === true ? next.host : undefined);
     const { hasState } = classifyFiles(await program.next.list(), context.topicIds.keys());
     const replaces = hasState ? [`This replaces its files on ${next.host}, in ${next.location} and in its working directory.`] : [];
-    return planInstall(name, program, chosen, [...warnings, ...replaces], context);
+    return planInstall(application, program, chosen, [...warnings, ...replaces], context);
   }
   const inputs = await restoredInputsOf(program, context);
   const { isOutdated, record } = await current.read();
@@ -60,7 +63,7 @@ export async function planProgramRestore(
       `It keeps its files on ${current.host}, which do not fit its restored offsets in ${formatList(inputs)}. ${goBack}`,
     );
   if (isWorking) return unchanged(name, `It is running without its saved state. ${goBack}`);
-  return planInstall(name, program, chosen, warnings, context);
+  return planInstall(application, program, chosen, warnings, context);
 }
 
 /** The topics in which this run sets the offsets of a group that the program may use. */
@@ -72,7 +75,7 @@ async function restoredInputsOf({ access }: PlainProgram, { topics, logOf }: Che
 }
 
 async function planInstall(
-  name: string,
+  { name, keepsOffsets = false }: RestoredInstance,
   { next }: PlainProgram,
   { saved, positions, translation }: SavedState,
   warnings: readonly string[],
@@ -85,7 +88,7 @@ async function planInstall(
     savedAt: new Date(saved.entry.at).toISOString(),
     warnings: [
       ...warnings,
-      ...(await describeGroupPositions(positions, context)),
+      ...(keepsOffsets ? [OFFSETS_STAY] : await describeGroupPositions(positions, context)),
       ...(ahead.length === 0 ? [] : [`It has read records of ${formatList(ahead)} that are not restored. They stay in its state.`]),
       ...translation.warnings,
     ],
@@ -93,7 +96,7 @@ async function planInstall(
     apply: async () => {
       await next.stage(filesOf(saved));
       await next.hold('none');
-      await commitGroupPositions(positions, context);
+      if (!keepsOffsets) await commitGroupPositions(positions, context);
       await next.install({ hasState: true });
     },
   };

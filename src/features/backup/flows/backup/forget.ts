@@ -3,6 +3,8 @@
 import { rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { AppError } from '../../../../errors/app-error.js';
+import { requireConfirmation } from '../../../../run/confirm.js';
+import type { FlowOptions } from '../../../../run/options.js';
 import { matchesAnyPattern, type TopicSelection } from '../../../../model/queries/topic-patterns.js';
 import { sumOf } from '../../../../util/collections.js';
 import { formatList, pluralize } from '../../../../util/text.js';
@@ -26,6 +28,21 @@ async function peerDirsOf(dir: string): Promise<readonly string[]> {
   const isPeerName = (name: string): boolean => name.startsWith('cluster-');
   const root = isPeerName(basename(dir)) && (await listDirectory(dirname(dir))).includes('backup.json') ? dirname(dir) : dir;
   return [root, ...(await listDirectory(root)).filter(isPeerName).map((name) => join(root, name))].filter((one) => one !== dir);
+}
+
+/**
+ * Runs before the directory is claimed, because a misspelt one would get a new backup while the records stay in the real one.
+ * @throws AppError USAGE
+ */
+export async function confirmForget({ dir, forget = [] }: ForgetRequest, flow: FlowOptions): Promise<void> {
+  if (forget.length === 0) return;
+  if (!(await listDirectory(dir)).some((name) => ['backup.json', 'topics'].includes(name)))
+    throw new AppError('USAGE', 'There is no backup to remove records from. Nothing was changed.', {
+      where: { file: dir },
+      todo: ['Name the directory of the backup.'],
+    });
+  const question = `Remove the saved copies of ${formatList(forget)}, also the records that retention has deleted from Kafka?`;
+  if (flow.questions.interactive) await requireConfirmation(flow, 'backup --forget', question);
 }
 
 /** @param state with only the restores that are in progress @throws AppError USAGE, DATA_REFUSED */

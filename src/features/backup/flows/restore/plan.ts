@@ -24,7 +24,7 @@ import {
   untilNotes,
 } from './topic-notes.js';
 import { featureResourcesOf } from '../../../../model/feature-resources.js';
-import type { ApplicationRestore, ParticipantRestore } from '../participants.js';
+import type { ApplicationRestore, ParticipantRestore, CheckpointRestoreContext } from '../participants.js';
 import { effectiveConfigOf } from '../../model/copies.js';
 import { producibleBatches } from '../../live/rebatch.js';
 import { BatchRejectedError } from '../../../../model/record-log.js';
@@ -48,7 +48,11 @@ export interface RestorePlan {
   readonly notes: readonly string[];
 }
 
-export async function planRestore(backup: CombinedBackup, request: RestoreRequest, target: RestoreTarget): Promise<RestorePlan> {
+export async function planRestore(
+  backup: CombinedBackup,
+  request: RestoreRequest & Pick<CheckpointRestoreContext, 'limit'>,
+  target: RestoreTarget,
+): Promise<RestorePlan> {
   const selected = selectTopics(backup, request);
   const { isLegacy } = backup.identity;
   const names = selected.topics.map(([{ topic }]) => topic);

@@ -15,7 +15,7 @@ import type { RestoreTarget } from './target.js';
 
 export function checkpointRestoreContextOf(
   backup: CombinedBackup,
-  request: RestoreRequest,
+  request: RestoreRequest & Pick<CheckpointRestoreContext, 'limit'>,
   topics: readonly TopicRestore[],
   target: RestoreTarget,
 ): CheckpointRestoreContext {
@@ -23,6 +23,7 @@ export function checkpointRestoreContextOf(
   return {
     backups: backup.all,
     named: request.applications,
+    limit: request.limit,
     until: request.until,
     isWholeBackup: request.applications.length + request.topics.length === 0 && request.copy === null && request.as === null,
     topics: [...logs.keys()],

@@ -78,7 +78,10 @@ final class ChildProgram implements Workload {
   /** @return the exit status, once all processes of the program have ended */
   int run(Variables variables) throws IOException, InterruptedException {
     // The other process would pass the probe in the program's place.
-    if (probe != null && probe.isListening()) throw new BindException("another process listens on port " + probe.port());
+    if (probe != null && probe.isListening()) {
+      if (versions.wasReady()) versions.cancelTrial();
+      throw new BindException("another process listens on port " + probe.port());
+    }
     Path script = scratch.resolve("fams-ops-program.sh");
     LocalFiles.replace(script, scriptOf(variables), false);
     synchronized (this) {

@@ -29,6 +29,11 @@ final class Versions {
     return Files.exists(directory.resolve("proven"));
   }
 
+  /** By this launcher or an earlier one, and it has not failed since. */
+  boolean wasReady() throws IOException {
+    return Arrays.asList(String.valueOf(LocalFiles.read(fallbacks())).split("\n")).contains(current());
+  }
+
   /** A version that has started on an idle topic may still fail at its first record, so the earlier ones stay. */
   void markReady() throws IOException {
     if (wasProven()) markProven();
