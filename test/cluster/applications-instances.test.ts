@@ -128,6 +128,14 @@ describeGenerations('a service with two instances', optionsFor, ({ bed, fams, fa
     await withoutOutage(() => launch('api'));
   });
 
+  it('takes an exit with 0 for a failure', async () => {
+    write('v6c', 'os._exit(0)');
+    await withoutOutage(() => fams.fail(1, 'SERVICE_FAILED', 'launch', 'api'));
+    expect(await versions()).toEqual(['v6', 'v6']);
+    write('v6', 'import select');
+    await launch('api');
+  });
+
   it('keeps its version through a start at which its port is taken', async () => {
     const squat = 'python3 -m http.server 3000 >/dev/null 2>&1 & echo $! >/tmp/squatter';
     const onHost3 = ['api', '--limit', bed.address(3)] as const;
@@ -160,6 +168,7 @@ describeGenerations('a service with two instances', optionsFor, ({ bed, fams, fa
     await expect.poll(async () => (await fams.run('verify', '--fast')).stdout, POLL).toMatch(/1 of 2[^]*status 503|status 503[^]*1 of 2/);
     await withoutOutage(async () => {
       await fams.fail(5, 'RISK_REFUSED', 'restart', 'api', '--limit', bed.address(2));
+      await fams.fail(5, 'RISK_REFUSED', 'stop', 'api', '--limit', bed.address(2));
       await fams.fail(5, 'RISK_REFUSED', 'exec', '--rolling', '--yes', '--limit', bed.address(2), '--', 'true');
       await faults.run(3, ['rm', '/tmp/sick']);
       await fams.healthy();

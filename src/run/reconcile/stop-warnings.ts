@@ -2,7 +2,8 @@
 import { unacceptedRiskError } from '../../apply/gates.js';
 import { componentSpecs } from '../../registry/specs.js';
 import type { Action, Risk, RiskName, Stage } from '../../model/plan/action.js';
-import { KAFKA_COMPONENT } from '../../model/queries/instances.js';
+import { isApplication } from '../../model/queries/applications.js';
+import { instancesOf, KAFKA_COMPONENT } from '../../model/queries/instances.js';
 import type { ObservedCluster } from '../../model/resolved.js';
 import { componentTierFilter } from '../../plan/component-filter.js';
 import { assignedBrokerIds } from '../observe.js';
@@ -53,7 +54,7 @@ export async function confirmServiceStops(
 
 const namesOf = (risks: readonly Risk[]): readonly RiskName[] => [...new Set(risks.map(({ name }) => name))];
 
-/** Risks of each planned stop in the Kafka tier, including transient ones, because "stop" does not wait for those to clear. */
+/** Risks of each planned stop in the Kafka tier or of a service's instance, including transient ones, because "stop" does not wait for those to clear. */
 function stopRisksOf(
   stages: readonly Stage[],
   { resolved, facts, metadata }: ObservedCluster,
@@ -61,7 +62,14 @@ function stopRisksOf(
 ): Promise<readonly { readonly action: Action; readonly risks: readonly Risk[] }[]> {
   const live = { ...connections.live, signal: options.signal };
   const isKafkaTier = componentTierFilter(componentSpecs, 'storage');
-  const stops = stages.flatMap(({ actions }) => actions).filter(({ kind, component }) => kind === 'service-stop' && isKafkaTier(component));
+  // A stop of all its instances is meant to take an application down.
+  const stopsSomeInstances = ({ component, host }: Action): boolean => {
+    const hosts = isApplication(component) ? instancesOf(resolved, component).map((one) => one.host.name) : [];
+    return options.limit.includes(host) && hosts.includes(host) && hosts.some((one) => !options.limit.includes(one));
+  };
+  const stops = stages
+    .flatMap(({ actions }) => actions)
+    .filter((action) => action.kind === 'service-stop' && (isKafkaTier(action.component) || stopsSomeInstances(action)));
   const isDrained = (host: string): boolean => {
     const { address } = resolved.cluster.hosts.find(({ name }) => name === host) ?? {};
     const own = metadata.ok ? metadata.value.brokers.filter((broker) => broker.host === address) : [];

@@ -23,6 +23,15 @@ it.each([
   [{ ready: { port: 80, path: 'health' } }, 'is not the path of a URL'],
 ])('refuses %j', (keys, problem) => expect(problemsOf(keys)).toContain(problem));
 
+it.each([
+  [{}, 'on-failure'],
+  [{ hosts: HOSTS }, 'always'],
+  [{ ready: { port: 3000 } }, 'always'],
+  [{ hosts: HOSTS, restart: 'on-failure' }, 'on-failure'],
+])('with %j, restart is %s', (keys, restart) => {
+  expect(clusterWith({ type: 'java', ...keys }).applications).toMatchObject([{ restart }]);
+});
+
 it("runs before with a Python application's own interpreter", () => {
   const keys = { type: 'python', file: 'a.py', python: '/opt/python', before: ['python', 'manage.py'] };
   const { placed, paths } = totalsOf(resolveClusterFromInventory(clusterWith(keys)));

@@ -71,7 +71,8 @@ function buildApplication(entry: ApplicationEntry, i: number, { hosts, source, r
       python: entry.python ?? python,
     },
     args: wordsOf('args'),
-    restart: entry.restart ?? 'on-failure',
+    // A service that handles SIGTERM exits with 0, and would then stay down as finished.
+    restart: entry.restart ?? ((entry.ready ?? entry.hosts) !== undefined && entry.every === undefined ? 'always' : 'on-failure'),
     everyMs: entry.every === undefined ? null : parseDurationMs(entry.every),
     ...(entry.state === 'cache' && { state: entry.state }),
     user,

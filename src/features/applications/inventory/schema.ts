@@ -79,7 +79,10 @@ const applicationSchema = z.strictObject({
     .optional(),
   restart: z
     .enum(['on-failure', 'always'])
-    .meta({ description: 'always: also restart the application after exit code 0.', default: 'on-failure' })
+    .meta({
+      description: 'always: also restart the application after exit code 0. That is the default with hosts or ready.',
+      default: 'on-failure',
+    })
     .optional(),
   every: validatedStringSchema(validateInterval, 'Run an application that ends again at this interval, such as 1h.').optional(),
   state: z
