@@ -24,7 +24,7 @@ import {
   untilNotes,
 } from './topic-notes.js';
 import { featureResourcesOf } from '../../../../model/feature-resources.js';
-import type { ApplicationRestore, ParticipantRestore, CheckpointRestoreContext } from '../participants.js';
+import type { ApplicationRestore, ParticipantRestore } from '../participants.js';
 import { effectiveConfigOf } from '../../model/copies.js';
 import { producibleBatches } from '../../live/rebatch.js';
 import { BatchRejectedError } from '../../../../model/record-log.js';
@@ -34,7 +34,7 @@ import { matchesAnyPattern } from '../../../../model/queries/topic-patterns.js';
 import { formatList } from '../../../../util/text.js';
 import { maxBatchBytesOf } from './final-config.js';
 import { writeError } from './write-partition.js';
-import { checkpointRestoreContextOf } from './restored-logs.js';
+import { checkpointRestoreContextOf, type LimitedRequest } from './restored-logs.js';
 
 export interface RestorePlan {
   readonly topics: readonly (TopicRestore & { readonly timeRange: TimeRange | null; readonly extent: RestoredExtent })[];
@@ -48,11 +48,7 @@ export interface RestorePlan {
   readonly notes: readonly string[];
 }
 
-export async function planRestore(
-  backup: CombinedBackup,
-  request: RestoreRequest & Pick<CheckpointRestoreContext, 'limit'>,
-  target: RestoreTarget,
-): Promise<RestorePlan> {
+export async function planRestore(backup: CombinedBackup, request: LimitedRequest, target: RestoreTarget): Promise<RestorePlan> {
   const selected = selectTopics(backup, request);
   const { isLegacy } = backup.identity;
   const names = selected.topics.map(([{ topic }]) => topic);

@@ -13,9 +13,11 @@ import type { CombinedBackup } from './pair.js';
 import type { RestoreRequest, TopicRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
 
+export type LimitedRequest = RestoreRequest & Pick<CheckpointRestoreContext, 'limit'>;
+
 export function checkpointRestoreContextOf(
   backup: CombinedBackup,
-  request: RestoreRequest & Pick<CheckpointRestoreContext, 'limit'>,
+  request: LimitedRequest,
   topics: readonly TopicRestore[],
   target: RestoreTarget,
 ): CheckpointRestoreContext {
