@@ -173,7 +173,12 @@ function judgeProcess(
       logs,
     );
   if (isUpdating)
-    return warn(target, 'updating', 'is part of an unfinished update', remedy`Unless a launch is under way, run ${ops.launch}.`);
+    return warn(
+      target,
+      'updating',
+      'is part of an unfinished update',
+      remedy`Unless a launch is under way, run ${conditional(ops.launch)}.`,
+    );
   return state.reason === undefined
     ? ok(target, 'running', 'is running')
     : warn(target, 'running', `is running, but ${state.reason}`, logs);

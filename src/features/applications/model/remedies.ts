@@ -18,13 +18,18 @@ const stopCommandOf = (name: string): Remedy => conditional(changes('fams-ops st
 export function checkpointRemedy(
   name: string,
   { problem, topic = 'TOPIC' }: Pick<ApplicationState, 'problem' | 'topic'>,
-  flags: readonly string[] = [],
+  instanceHost?: string,
 ): Remedy {
+  const flags = instanceHost === undefined ? [] : ['--limit', instanceHost];
   const launch = conditional(ops.launch);
   const restart = conditional(changes('fams-ops restart', name, ...flags));
   const startOver = remedy`To start over without the state, run ${resetCommandOf(name, ...flags)}.`;
   const byHand = remedy`If you have the right checkpoint, replace that directory with it and run ${restart}.`;
-  const restore = conditional(changes('fams-ops restore DIR --applications', name, ...flags));
+  const restore = conditional(
+    instanceHost === undefined
+      ? changes('fams-ops restore DIR --applications', name)
+      : changes('fams-ops restore DIR --applications', name, '--limit', instanceHost),
+  );
   const fromBackup = remedy`To get it from a backup, run ${restore}, then ${launch}.`;
   switch (problem) {
     case 'missing':
@@ -81,7 +86,7 @@ export function holdRemedy({ name, hosts }: Pick<Application, 'name' | 'hosts'>,
   const logs = ops.logs(applicationComponentOf(name));
   switch (state.cause) {
     case 'checkpoint':
-      return checkpointRemedy(name, state, hosts === undefined ? [] : ['--limit', host]);
+      return checkpointRemedy(name, state, hosts === undefined ? undefined : host);
     case 'unassigned':
       return REASSIGN_REMEDY;
     case 'disk':
