@@ -67,7 +67,7 @@ async function unionOf(selections: readonly FileSelection[]): Promise<FileSelect
   return { files: [...new Set(files)], patterns: [...new Map(patterns.map((one) => [JSON.stringify(one), one])).values()] };
 }
 
-/** What the commit lacks, such as an ignored file or one in another repository, is taken as it is now. */
+/** A file that is not in the commit, such as an ignored one or one in another repository, is read from disk. */
 const readerOf = ({ texts }: FileCommit): IncludeReader => ({
   async read(path) {
     const id = await realPathOf(path);

@@ -1,4 +1,4 @@
-// What the dashboard's polls of topics and groups share: the cluster as the last health poll observed it, and the offset samples.
+// State shared by the dashboard's polls of topics and groups: the cluster as the last health poll observed it, and the offset samples.
 import { createAdmin, readOffsetSamples } from '../../kafka/live.js';
 import type { LiveCluster } from '../../model/live.js';
 import type { OffsetSamples } from '../../model/offset-samples.js';

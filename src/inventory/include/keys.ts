@@ -1,4 +1,4 @@
-// What merging must know about a key. A key is written with dots, and `*` stands for every list entry or mapping key.
+// The merge rules of inventory keys. A key is written with dots, and `*` stands for every list entry or mapping key.
 import { isArchivePath } from '../build/local-path.js';
 
 /** A list whose entries merge by `name`. */

@@ -27,7 +27,7 @@ interface RefusedConnection {
 export interface Refusals {
   readonly denials: readonly Denial[];
   readonly handshakes: readonly RefusedConnection[];
-  /** Of a version that Kafka has removed. */
+  /** Requests with an API version that Kafka no longer supports. */
   readonly oldRequests: readonly (RefusedConnection & { readonly request: string })[];
 }
 

@@ -11,7 +11,7 @@ interface WantedFile {
 export type FileHashes = ReadonlyMap<string, string>;
 
 export interface InspectedCode {
-  /** Of the code that was installed; null unless the host can tell which files have changed since. */
+  /** The digest of the installed code; null unless the host can tell which files have changed since. */
   readonly digest: string | null;
   /** Changed, missing or added since then. */
   readonly differing: ReadonlySet<string>;

@@ -40,7 +40,7 @@ const resourcesSchema = z.object({
   /** In cores. */
   cpu: z.number(),
   memoryBytes: z.number(),
-  /** What it has written, without its log. */
+  /** The size of the files that the application has written, excluding its log. */
   diskBytes: z.number().nullable().default(null),
   memoryLimitBytes: z.number().nullable().default(null),
 });

@@ -36,7 +36,7 @@ const PROGRESS_EVERY_MS = 200;
 
 const latest = new WeakMap<Program, CodeIndex>();
 
-/** What the plan of this run has identified, so that its later steps neither list the files again nor see others. */
+/** The index that this run was planned with, so that the upload sends the same files without listing them again. */
 export const latestIndexOf = (program: Program): CodeIndex | undefined => latest.get(program);
 
 export const sizeOf = ({ link, stats }: CodeFile): number => (link === undefined ? Number(stats.size) : 0);
@@ -118,7 +118,7 @@ export async function indexCode(program: Program, name: string, cluster: Cluster
 
 interface HashedFiles {
   readonly files: readonly IndexedFile[];
-  /** Of the cache. */
+  /** The lines of the hash cache. */
   readonly lines: readonly string[];
   readonly hasNews: boolean;
 }
