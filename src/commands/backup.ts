@@ -57,7 +57,7 @@ export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
       external: bootstrapServer === undefined ? null : { bootstrapServer, commandConfig, zookeeper },
       metricsFile: flags['metrics-file'] ?? null,
     };
-    const { BACKUP_FEATURES } = await import('../registry/flows.js');
+    const { BACKUP_FEATURES } = await import('../registry/backup.js');
     return backup(options, BACKUP_FEATURES);
   }
 

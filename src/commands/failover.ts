@@ -30,12 +30,12 @@ export default class Failover extends BaseCommand<typeof Failover, FailoverResul
 
   protected override async act({ flags }: CommandInput<typeof Failover>, flow: FlowOptions): Promise<Outcome<FailoverResult>> {
     const { failover } = await import('../features/mirror/flows/failover.js');
-    const { failoverFeatureOf } = await import('../registry/flows.js');
+    const { checkpointHandoverOf } = await import('../features/applications/flows/failover/member.js');
     return failover({
       ...flow,
       mode: flags.abort ? 'abort' : flags['source-lost'] ? 'source-lost' : 'planned',
       allow: toRiskNames(flags.allow),
-      participantOf: failoverFeatureOf,
+      participantOf: checkpointHandoverOf,
       planOnly: flags.plan,
       showPlan: (plan) => {
         for (const text of failoverLines(plan)) flow.sink({ kind: 'note', text });

@@ -62,9 +62,9 @@ export default class Launch extends BaseCommand<typeof Launch, DeployResult | Se
     if (flags.stop) return stopStreaming({ ...options, components: argv });
     if (flags['new-secret'] && argv.length > 0) this.error('--new-secret restarts all of Spark, so it takes no names.', { exit: 2 });
     const { 'new-secret': newSecret, plan: planOnly, without = [] } = flags;
-    const { launchParticipantOf } = await import('../registry/flows.js');
+    const { applicationsParticipant } = await import('../features/applications/flows/launch.js');
     const request = { ...options, names: argv, newSecret, planOnly, without, ...rollingRestartOptionsOf(flags) };
-    const outcome = await launch(request, launchParticipantOf(flow.env, planOnly ? 'any' : without));
+    const outcome = await launch(request, applicationsParticipant(flow.env, planOnly ? 'any' : without));
     return flags['exit-code'] && outcome.result.changes > 0 ? { ...outcome, exitCode: 10 } : outcome;
   }
 

@@ -55,7 +55,7 @@ export default class Restore extends BaseCommand<typeof Restore, RestoreResult> 
         for (const text of restorePlanLines(plan)) flow.sink({ kind: 'note', text });
       },
     };
-    const { BACKUP_FEATURES } = await import('../registry/flows.js');
+    const { BACKUP_FEATURES } = await import('../registry/backup.js');
     return restore(options, BACKUP_FEATURES);
   }
 

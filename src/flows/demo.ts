@@ -14,10 +14,9 @@ import { requireDemoCanRun } from './demo/preflight.js';
 import { destroy } from './destroy.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
 import type { DeployResult } from './provision/result.js';
-import { launch } from '../registry/hot-list.js';
+import { applicationsParticipant, launch } from '../registry/hot-list.js';
 import { provision } from './provision.js';
 import { validateHostPath, quoteForMessage } from '../inventory/schema/fields.js';
-import { launchParticipantOf } from '../registry/flows.js';
 
 const CLUSTER = 'demo';
 
@@ -60,7 +59,7 @@ export async function demo(options: DemoOptions): Promise<Outcome<DemoResult>> {
   await requireDemoCanRun(cluster, provisionOptions);
   const provisioned = await provision(provisionOptions);
   if (provisioned.exitCode !== 0) return resultOf(provisioned, inventory, []);
-  return resultOf(await launch(provisionOptions, launchParticipantOf(provisionOptions.env)), inventory, provisioned.result.actions);
+  return resultOf(await launch(provisionOptions, applicationsParticipant(provisionOptions.env)), inventory, provisioned.result.actions);
 }
 
 const inventoryIn = ({ root }: DemoDirectory): string => join(root, 'inventory.yaml');

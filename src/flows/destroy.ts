@@ -18,7 +18,7 @@ import { successOutcome, type Outcome } from '../run/options.js';
 import type { UnreachableHostPolicy } from '../run/connections.js';
 import { reconcile, type ApplyResult, type ReconcileDecision } from '../run/reconcile/reconcile.js';
 import { withCommandRun, type Run } from '../run/run.js';
-import { featureLeftoversOf, withFeatureDestroyRisks } from '../registry/flows.js';
+import { FEATURES } from '../registry/flows.js';
 import { dryRunDirRemovals, listApplicationData } from '../apply/executors/remove.js';
 import { baseDirOf } from '../service-files/paths.js';
 import { escapeInvisibleChars } from '../util/text.js';
@@ -67,8 +67,12 @@ async function decide(options: DestroyOptions, observation: ClusterObservation, 
   const decision = decideDestroy(options)(observation);
   if (decision.refusals.length > 0) return decision;
   const actions = decision.stages.flatMap((stage) => stage.actions);
-  const notes = [...decision.notes, ...(await applicationDataNotes(actions, run)), ...(await featureLeftoversOf(observation, run))];
-  const stages = await withFeatureDestroyRisks(decision.stages, run);
+  const notes = [...decision.notes, ...(await applicationDataNotes(actions, run))];
+  let { stages } = decision;
+  for (const feature of FEATURES) {
+    notes.push(...((await feature.leftoversOf?.(observation, run)) ?? []));
+    stages = (await feature.withDestroyRisks?.(stages, run)) ?? stages;
+  }
   return { ...decision, stages, notes, refusals: await checkPathsRemovable(actions, run) };
 }
 

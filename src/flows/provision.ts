@@ -37,7 +37,7 @@ import { withCommandRun, type Run } from '../run/run.js';
 import { withParticipants, type ProvisionRequest, type ProvisionParticipant, type ProvisionDecision } from '../run/participants.js';
 import { inProvisionOrder, placeStages } from '../plan/provision-order.js';
 import { featureResourcesOf } from '../model/feature-resources.js';
-import { featureFlagsOf, provisionParticipantsOf, requireFeatureFlags } from '../registry/flows.js';
+import { FEATURES, provisionParticipantsOf } from '../registry/flows.js';
 import { hasCertificateUsers } from '../model/queries/users.js';
 import {
   newClientCaNotes,
@@ -67,7 +67,7 @@ export const provision = (options: ProvisionOptions): Promise<Outcome<DeployResu
       readAhead: startProbingClientListeners,
       subject: [
         ...(options.removeUsers ?? []).flatMap((user) => ['--remove-user', user]),
-        ...featureFlagsOf(options),
+        ...FEATURES.flatMap((feature) => feature.flagsOf?.(options) ?? []),
         ...(options.finalize === true ? ['--finalize'] : []),
       ],
       validate: (cluster) => requireSupportedFlags(cluster, options),
@@ -85,7 +85,7 @@ export const provision = (options: ProvisionOptions): Promise<Outcome<DeployResu
 /** @throws AppError USAGE for a flag that the cluster does not support */
 function requireSupportedFlags(cluster: Cluster, options: ProvisionOptions): void {
   const [{ kafka }, { caRotation, finalize }] = [cluster.software, options];
-  requireFeatureFlags(cluster, options);
+  for (const feature of FEATURES) feature.requireFlags?.(cluster, options);
   const { supports } = kafkaGenerationOf(kafka.version);
   if (finalize === true && !supports.featureLevels)
     throw new AppError('USAGE', `--finalize requires Kafka 4; Kafka ${kafka.version} has no feature levels.`, { todo: ['Omit the flag.'] });

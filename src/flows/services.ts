@@ -20,7 +20,7 @@ import { withCommandRun, type Run } from '../run/run.js';
 import { componentNamed, requireKnownComponents, hostAndComponentFilter } from '../run/scope.js';
 import { resolveClusterFromInventory } from '../run/assumed.js';
 import { withParticipants } from '../run/participants.js';
-import { featureStartStagesOf, provisionParticipantsOf } from '../registry/flows.js';
+import { FEATURES, provisionParticipantsOf } from '../registry/flows.js';
 import { decideElections } from './elect-leaders.js';
 
 export interface ServiceControlResult {
@@ -65,7 +65,7 @@ function planOf({ verb, limit, components }: ServiceRequest, resolved: ResolvedC
     const isIdle = isStreamingComponent(instance.component) && (service?.isFinished === true || service?.state === 'absent');
     return chosen(instance) && (!isIdle || components.length > 0);
   });
-  return [...starts, ...featureStartStagesOf(resolved, facts, components)];
+  return [...starts, ...FEATURES.flatMap((feature) => feature.startStagesOf?.(resolved, facts, components) ?? [])];
 }
 
 /** Whoever stops the whole cluster, or every broker, intends the outage. */

@@ -2,7 +2,7 @@
 import { stat } from 'node:fs/promises';
 import { readableFacts } from '../model/checks/check.js';
 import type { AppliedInventory } from '../plan/applied-inventories.js';
-import { otherCodeOf, withDeployedAccess, withInstalledApplications } from '../registry/flows.js';
+import { FEATURES } from '../registry/flows.js';
 import { declaredSoftwareVersions } from '../run/assumed.js';
 import { checkoutIdOf } from '../run/checkout.js';
 import { resolveAgain } from '../run/observe.js';
@@ -27,13 +27,12 @@ export async function adjustToOldCopy(reads: ClusterReadCache, options: OldCopyO
   const [facts, id, stats] = await Promise.all([readableFacts(reads), checkoutIdOf(file), stat(file).catch(() => null)]);
   const newer = newerInventoriesOf(resolved, facts, { id, modifiedAt: stats?.mtimeMs ?? Infinity });
   const tiers = newer.map(({ tier }) => tier);
-  const code = otherCodeOf(resolved, facts, id).filter(
+  const code = FEATURES.flatMap((feature) => feature.otherCodeOf?.(resolved, facts, id) ?? []).filter(
     ({ reason }) => reason !== null || newer.length > 0 || options.ignoresLocalCode === true,
   );
   if (newer.length + code.length === 0) return reads;
-  const withHosts = withDeployedHosts(resolved, facts, tiers);
-  const installed = tiers.includes('streaming') ? withInstalledApplications(withHosts, facts, resolved.deploymentRecord) : withHosts;
-  const cluster = newer.length > 0 ? await withDeployedAccess(installed, reads) : installed;
+  let cluster = withDeployedHosts(resolved, facts, tiers);
+  if (newer.length > 0) for (const feature of FEATURES) cluster = (await feature.asDeployed?.(cluster, tiers, reads)) ?? cluster;
   const deployedCode = Object.fromEntries(code.flatMap(({ bundles }) => Object.entries(bundles)));
   const adjusted = await resolveAgain(reads, cluster, { ...declaredSoftwareVersions(cluster), ...resolved.bundles, ...deployedCode });
   const reasons = [...newer.map(describeNewer), ...code.map(({ reason }) => reason).filter((reason) => reason !== null)];

@@ -19,7 +19,7 @@ import { observeWithoutMetadata } from '../run/observe.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
 import { createReadCache } from '../run/reads.js';
 import { requireHostsInInventory } from '../run/scope.js';
-import { supplyFeatureEvidence } from '../registry/flows.js';
+import { FEATURES } from '../registry/flows.js';
 import { adjustToOldCopy, type OldCopyOptions } from './verify-old-copy.js';
 import { adjustToUnprovisioned } from './verify-unprovisioned.js';
 
@@ -92,7 +92,7 @@ export async function checkClusterWithCache(
   const { checks, skipped } = selectChecks(allChecks, options);
   const reads = await adjustToUnprovisioned(await adjustToOldCopy(observed, options), options);
   const { resolved } = reads;
-  await supplyFeatureEvidence(reads, checks, options);
+  for (const feature of FEATURES) await feature.supplyEvidence?.(reads, checks, options);
   const gathered = await gatherCheckEvidence(checks, reads, options.singlePass);
   // Ctrl-C aborts the queries, so their results are incomplete and must not produce a health verdict.
   options.signal.throwIfAborted();

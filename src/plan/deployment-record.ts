@@ -5,7 +5,7 @@ import { deploymentName, isDeployed, type Deployment, type DeploymentRecord } fr
 import type { FactsByHost } from '../model/facts.js';
 import { isApplication } from '../model/queries/applications.js';
 import { majorityOf, quorumComponent } from '../model/queries/instances.js';
-import { formerlyLaunchedRolesOf, inheritedRolesOf } from '../registry/plan.js';
+import { FEATURES } from '../registry/plan.js';
 import { clusterSpecsOf, componentSpecs, componentSpecsFor } from '../registry/specs.js';
 import { baseDirOf } from '../service-files/paths.js';
 import { isString, tryParseJson } from '../util/json.js';
@@ -51,7 +51,8 @@ export function deploymentRecordOf(cluster: Cluster, facts: FactsByHost): Deploy
   const damaged = isQuorumMajority(intact, cluster) ? [] : copies.filter(({ isIntact }) => !isIntact).map(({ host }) => host.name);
   const [newest] = copies.flatMap(({ record }) => record ?? []).toSorted((a, b) => b.sequence - a.sequence);
   const deployments = newest?.deployments ?? adoptedDeployments(cluster, facts);
-  return { sequence: newest?.sequence ?? 0, deployments: withCarried(deployments, inheritedRolesOf(cluster, facts), cluster), damaged };
+  const inherited = FEATURES.flatMap((feature) => feature.inheritedRolesOf?.(cluster, facts) ?? []);
+  return { sequence: newest?.sequence ?? 0, deployments: withCarried(deployments, inherited, cluster), damaged };
 }
 
 /** Adds the components that were launched on another cluster, for the hosts that have their roles here. */
@@ -85,7 +86,8 @@ function adoptedDeployments(cluster: Cluster, facts: FactsByHost): readonly Depl
     return service !== undefined && service.state !== 'absent' && (roles.includes(component) || service.stoppedOnPurpose !== true);
   });
   const isTierLost = installed.length === 0 && appliedInventoriesOf(cluster, facts).some(({ tier }) => tier === 'streaming');
-  const former = formerlyLaunchedRolesOf(cluster, facts).filter((role) => installed.every(({ component }) => component !== role));
+  const launched = FEATURES.flatMap((feature) => feature.formerlyLaunchedRolesOf?.(cluster, facts) ?? []);
+  const former = launched.filter((role) => installed.every(({ component }) => component !== role));
   const lost = select(
     ({ roles }, component) => roles.includes(component) && (isApplication(component) ? former.includes(component) : isTierLost),
   );

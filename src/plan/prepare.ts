@@ -9,7 +9,7 @@ import type { ClusterPki, CertificateAuthority } from '../model/pki.js';
 import { clusterWithSameBuild } from './refusals/software.js';
 import { fingerprintRecordOf } from '../service-files/fingerprint.js';
 import { hasCurrentCertificate, runningAdvertisedHost, type GenerationPlanner } from '../kafka/index.js';
-import { hideFeatureSecrets } from '../registry/plan.js';
+import { FEATURES } from '../registry/plan.js';
 import { javaTrialsOf, unusedJavaRemovals } from './java-bundle.js';
 
 /** Plans a host's directories, software and files. A data directory gets its identity file before anything else is written to it. */
@@ -158,7 +158,7 @@ function fileActions(placed: PlacedInstance, file: PlannedFile, facts: HostFacts
       path,
       text,
       mode,
-      ...(diff !== null && { diff: hideFeatureSecrets(diff) }),
+      ...(diff !== null && { diff: FEATURES.reduce((text, feature) => feature.hideSecrets?.(text) ?? text, diff) }),
     },
   ];
 }

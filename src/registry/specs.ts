@@ -5,14 +5,14 @@ import { nearestName } from '../errors/nearest.js';
 import type { Cluster, ComponentName, KafkaSoftware } from '../model/cluster.js';
 import { isApplication, type ApplicationComponent } from '../model/queries/applications.js';
 import type { ComponentSpec } from '../model/component.js';
+import { connectSpecsFor } from '../features/connect/plan/spec.js';
 import { streamingSpecsFor } from '../features/streaming/index.js';
 import { kafkaReleaseOf, newestKafkaReleases, type KafkaRelease } from '../kafka/index.js';
-import { FEATURE_SPEC_SOURCES } from './plan.js';
 
 /** Each gives its components for a Kafka release, in start order; none if it does not support the release. */
 const SPEC_SOURCES: readonly ((release: KafkaRelease) => readonly ComponentSpec[])[] = [
   ({ specs }) => specs,
-  ...FEATURE_SPEC_SOURCES,
+  connectSpecsFor,
   streamingSpecsFor,
 ];
 

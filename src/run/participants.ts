@@ -1,4 +1,4 @@
-// How a feature takes part in `provision`, `replace`, `start` and `launch`. src/registry/flows.ts lists the participants.
+// How a feature takes part in `provision`, `replace`, `start` and `launch`. See `participantOf` in src/feature.ts.
 import type { ExecutorsByKind } from '../apply/executors/executor.js';
 import type { ProvisionStage } from '../plan/provision-order.js';
 import type { ClusterObservation, ObservationWithReadCache } from './observe.js';

@@ -7,7 +7,7 @@ import type { HostConnections } from './connections.js';
 import { gatherFacts } from '../hosts/facts/gather.js';
 import type { HostFactsRequest, HostFacts } from '../model/facts.js';
 import type { HostSession } from '../model/session.js';
-import { relocateFeatureRoles, removedRoleStatePathsOf } from '../registry/plan.js';
+import { FEATURES, relocateFeatureRoles } from '../registry/plan.js';
 import { formerHostnames } from '../kafka/index.js';
 import { buildHostFactsRequest, dataDirsNotInInventory } from '../plan/resolve/resolve.js';
 import { hostDirsOf } from '../service-files/paths.js';
@@ -52,7 +52,8 @@ export async function queryHostFacts(
   const removed = (first.applications ?? []).filter((component) => !assumed.components.includes(component));
   if (formerDirs.length + names.length + removed.length === 0) return first;
   const request = buildHostFactsRequest(assumed, host, formerDirs, names);
-  const files = [...request.files, ...removed.flatMap((component) => removedRoleStatePathsOf(component, cluster, host))];
+  const ofRemoved = removed.flatMap((role) => FEATURES.flatMap((feature) => feature.removedRolePathsOf?.(role, cluster, host) ?? []));
+  const files = [...request.files, ...ofRemoved];
   const logs = Object.fromEntries(removed.map((component) => [component, `${hostDirsOf(cluster, host).log}/${component}.log`]));
   return query({ ...request, files, logs: { ...request.logs, ...logs }, services: [...request.services, ...removed] });
 }

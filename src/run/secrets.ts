@@ -2,7 +2,7 @@
 import { realpath } from 'node:fs/promises';
 import { readSuppliedPassword, spellingsOf } from '../kafka/live.js';
 import type { Cluster } from '../model/cluster.js';
-import { featureSecretsOf } from '../registry/plan.js';
+import { FEATURES } from '../registry/inventory.js';
 import { suppliedPasswordsOf } from '../model/queries/users.js';
 import { activeEnvFileOf, secretsOf } from '../model/queries/secrets.js';
 import { formatList } from '../util/text.js';
@@ -11,7 +11,7 @@ import { quoteShellArg } from '../errors/shell-quote.js';
 /** Variable names to strip from the environment of local processes such as Maven, which runs third-party plugins. */
 export const secretEnvVarNames = (cluster: Cluster): readonly string[] => [
   ...new Set([
-    ...featureSecretsOf(cluster).variables,
+    ...FEATURES.flatMap((feature) => feature.secretVariablesOf?.(cluster) ?? []),
     ...suppliedPasswordsOf(cluster).flatMap(({ source }) => ('variable' in source ? [source.variable] : [])),
     ...(cluster.schemaRegistry?.passwordEnv === undefined ? [] : [cluster.schemaRegistry.passwordEnv]),
     ...cluster.hosts.flatMap(({ ssh, tls }) =>
@@ -27,7 +27,7 @@ export const secretValuesOf = (cluster: Cluster, env: NodeJS.ProcessEnv): readon
     .map(({ source }) => readSuppliedPassword(source, cluster, env))
     .filter((password) => typeof password === 'string')
     .flatMap(spellingsOf),
-  ...featureSecretsOf(cluster).values,
+  ...FEATURES.flatMap((feature) => feature.secretValuesOf?.(cluster) ?? []),
 ];
 
 /** Explains a later "is not set" to somebody who has exported the variable. */

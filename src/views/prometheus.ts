@@ -4,7 +4,7 @@ import type { CheckReport, HealthVerdict } from '../model/check.js';
 import type { VerifyOutcome } from '../flows/verify.js';
 import { formatMetricFamilies, gauge, type MetricFamily, type MetricLabels } from './exposition.js';
 import { kafkaMetricFamilies } from './prometheus-kafka.js';
-import { featureMetricFamilies } from '../registry/views.js';
+import { FEATURES } from '../registry/views.js';
 import { zookeeperStatus } from '../kafka/live.js';
 import type { ReadResult, ZooKeeperStatus } from '../model/observed.js';
 import { quorumMembersOf } from '../model/queries/instances.js';
@@ -24,7 +24,7 @@ export function prometheusText(outcome: VerifyOutcome, version: string): string 
     ...famsOpsFamilies,
     ...zookeeperMetricFamilies(outcome),
     ...kafkaMetricFamilies(outcome),
-    ...featureMetricFamilies(outcome),
+    ...FEATURES.flatMap((feature) => feature.metricFamiliesOf?.(outcome) ?? []),
   ];
   return formatMetricFamilies(families.map((family) => labelled(family, labels)));
 }

@@ -7,7 +7,7 @@ import { toSingleLine } from './terminal/sanitize.js';
 import { terminalWidthOf } from './terminal/terminal.js';
 import { wrapWithHangingIndent } from './terminal/wrap.js';
 import { webUiLines } from './web-uis.js';
-import { featureStatusLines, featureStatusTables } from '../registry/views.js';
+import { FEATURES } from '../registry/views.js';
 import { durationText } from './duration.js';
 import { sum } from '../util/collections.js';
 import { formatFilterReasons } from '../registry/streaming.js';
@@ -29,12 +29,13 @@ export function formatClusterStatus(result: StatusResult, columns = terminalWidt
   const [title = '', ...lines] = formatTable([head, ...rows]).split('\n');
   const serviceLines = lines.map((line, i) => withNote(line, noteOf(services[i]), columns));
   const webUis = webUiLines(consoles);
-  const features = featureStatusLines(result).flatMap((line) => [wrapWithHangingIndent('', line, columns), '']);
+  const firstLines = FEATURES.flatMap((feature) => feature.statusLinesOf?.(result) ?? []);
+  const features = firstLines.flatMap((line) => [wrapWithHangingIndent('', line, columns), '']);
   return [
     ...features,
     title,
     ...serviceLines,
-    ...featureStatusTables(result),
+    ...FEATURES.flatMap((feature) => feature.statusTablesOf?.(result) ?? []),
     ...formatStreamingStatus(result),
     ...(webUis.length === 0 ? [] : ['', ...webUis]),
   ].join('\n');

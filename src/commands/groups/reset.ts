@@ -37,9 +37,12 @@ export default class GroupsReset extends BaseCommand<typeof GroupsReset, GroupRe
 
   protected override async act({ args, flags }: CommandInput<typeof GroupsReset>, flow: FlowOptions): Promise<Outcome<GroupResetResult>> {
     const { resetGroupOffsets } = await import('../../flows/groups/reset.js');
-    const { findGroupOwner } = await import('../../registry/flows.js');
+    const { findApplicationOfGroup } = await import('../../features/applications/flows/group-owner.js');
     const { topic = null, to, partition: partitions = [], plan: planOnly } = flags;
-    return resetGroupOffsets({ ...flow, group: args.group, topic, to, partitions, planOnly, textOf: offsetChangesText }, findGroupOwner);
+    return resetGroupOffsets(
+      { ...flow, group: args.group, topic, to, partitions, planOnly, textOf: offsetChangesText },
+      findApplicationOfGroup,
+    );
   }
 
   protected override readonly show = formatOffsetResetResult;

@@ -19,7 +19,7 @@ import { findTopicConsumerGroups, type TopicConsumerGroup } from './consumers.js
 import { decideDeletionOnFullDisks, describeImpactOnDisks, readIncidentOfTopic } from './delete-on-full-disk.js';
 import { KAFKA_INTERNAL_TOPICS, OFFSETS_TOPIC, PROBE_TOPIC } from '../../model/queries/internal-topics.js';
 import { HOT_LIST_JOB, PRODUCER_JOB } from '../../model/queries/jobs.js';
-import { featureDeletionBlocker } from '../../registry/plan.js';
+import { FEATURES } from '../../registry/plan.js';
 
 export interface TopicDeleteOptions extends FlowOptions {
   readonly topic: string;
@@ -223,8 +223,8 @@ export function findTopicDeletionBlocker(topic: string, cluster: Cluster): Topic
       why: '"fams-ops verify" uses it for its produce and consume test',
       todo: 'No action is needed: its records expire after ten minutes.',
     };
-  const ofFeature = featureDeletionBlocker(topic, cluster);
-  if (ofFeature !== null) return ofFeature;
+  const [ofFeature] = FEATURES.flatMap((feature) => feature.deletionBlockerOf?.(topic, cluster) ?? []);
+  if (ofFeature !== undefined) return ofFeature;
   const hasRole = (role: string): boolean => hosts.some(({ roles }) => roles.some((name) => name === role));
   const { calculator, producer } = streaming;
   if (hasRole(HOT_LIST_JOB) && (topic === calculator.topic || topics.some(({ name, internal }) => internal && name === topic)))

@@ -32,7 +32,7 @@ import type { HostEntryObject, Inventory, InventorySection } from '../schema/sch
 import type { InventorySource } from '../include/source.js';
 import { buildServices } from './services.js';
 import { buildUsers } from './users.js';
-import { buildFeatureSettings, needsSparkCluster } from '../../registry/inventory.js';
+import { FEATURES, needsSparkCluster } from '../../registry/inventory.js';
 import { formatConfigValues, withPlainNumbers } from '../text/config-values.js';
 import { parseAdvertise } from '../schema/client-listener.js';
 
@@ -89,7 +89,10 @@ export function clusterFromInventory(
       visitors: spark.ui?.allow ?? INVENTORY_DEFAULTS.spark.allow,
       ...(spark.ui?.allow !== undefined && { visitorsSeeAll: true }),
     },
-    ...buildFeatureSettings(inventory, { source, hosts, resolvePath }),
+    ...FEATURES.reduce<Partial<Cluster>>(
+      (all, { settingsOf }) => ({ ...all, ...settingsOf?.(inventory, { source, hosts, resolvePath }) }),
+      {},
+    ),
     streaming,
     thresholds: inventory.verify ?? {},
     hooks: buildHooks(context),

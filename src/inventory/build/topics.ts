@@ -8,7 +8,7 @@ import { INVENTORY_DEFAULTS } from './defaults.js';
 import { topLevelBrokerConfig } from '../text/accessors.js';
 import type { Inventory, InventoryTopicEntry } from '../schema/schema.js';
 import type { InventorySource } from '../include/source.js';
-import { featureTopicsOf } from '../../registry/inventory.js';
+import { FEATURES } from '../../registry/inventory.js';
 import { formatConfigValues, withPlainNumbers } from '../text/config-values.js';
 
 type Config = Topic['config'];
@@ -65,7 +65,7 @@ export function buildTopicList(
   const ofComponents = assignedSpecs({ cluster, specs })
     .flatMap(({ topics }) => topics?.({ ...cluster, topics: declared }) ?? [])
     .filter(({ name }) => !declared.some((topic) => topic.name === name));
-  const needed = brokers === 0 ? [] : featureTopicsOf({ ...cluster, topics: declared });
+  const needed = brokers === 0 ? [] : FEATURES.flatMap((feature) => feature.neededTopicsOf?.({ ...cluster, topics: declared }) ?? []);
   const completed = declared.map((topic) => ({
     ...topic,
     config: { ...needed.find(({ name }) => name === topic.name)?.config, ...topic.config },

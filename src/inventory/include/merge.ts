@@ -1,7 +1,7 @@
 // Merges the files of an inventory into one value, and keeps the origin of each part.
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { FEATURE_MERGE_KEYS } from '../../registry/inventory.js';
+import { FEATURES } from '../../registry/inventory.js';
 import { groupBy } from '../../util/collections.js';
 import { isObject } from '../../util/json.js';
 import { quoteForMessage } from '../schema/fields.js';
@@ -10,7 +10,7 @@ import type { IncludeFault, InventoryFile, InventoryFiles } from './files.js';
 import { CORE_MERGE_KEYS, type NamedList } from './keys.js';
 import { InventorySource, placeOf, type Origin } from './source.js';
 
-const MERGE_KEYS = [CORE_MERGE_KEYS, ...FEATURE_MERGE_KEYS];
+const MERGE_KEYS = [CORE_MERGE_KEYS, ...FEATURES.flatMap(({ mergeKeys }) => mergeKeys ?? [])];
 const NAMED_LISTS = new Map(MERGE_KEYS.flatMap(({ namedLists }) => Object.entries(namedLists)));
 export const LOCAL_PATHS = new Map(MERGE_KEYS.flatMap(({ localPaths }) => Object.entries(localPaths)));
 

@@ -3,12 +3,12 @@ import { kafkaReleaseOf } from '../../kafka/index.js';
 import { OFFSETS_TOPIC, PROBE_TOPIC } from '../../model/queries/internal-topics.js';
 import { checkConfigMapping } from './config.js';
 import type { InventoryRuleContext } from './context.js';
-import { RESERVED_FEATURE_TOPICS } from '../../registry/inventory.js';
+import { FEATURES } from '../../registry/inventory.js';
 
 const RESERVED_TOPICS: Readonly<Record<string, string>> = {
   [PROBE_TOPIC]: 'fams-ops uses this topic for health checks',
   [OFFSETS_TOPIC]: 'Kafka stores consumer offsets in this topic',
-  ...RESERVED_FEATURE_TOPICS,
+  ...Object.fromEntries(FEATURES.flatMap(({ reservedTopics = {} }) => Object.entries(reservedTopics))),
 };
 
 export function checkDeclaredTopics(context: InventoryRuleContext): void {

@@ -16,7 +16,7 @@ import { sortByStartOrder } from '../order.js';
 import { famsOpsVersionPath } from '../release.js';
 import { configCopyPaths, deployedDataDirs, deployedConfigsOf } from '../../service-files/deployed-config.js';
 import { fingerprintRecordPath } from '../../service-files/fingerprint.js';
-import { featureSecretPathsOf, featureStatePathsOf, readFeatureState, withoutSuspendedRoles } from '../../registry/plan.js';
+import { FEATURES } from '../../registry/plan.js';
 import { mostFrequent } from '../../util/collections.js';
 import { caKeyFilesOf } from '../../model/membership.js';
 import { appliedInventoriesPath } from '../applied-inventories.js';
@@ -56,7 +56,7 @@ export function resolveCluster(
   secret = '',
   trust: ClusterPki | null = null,
 ): ResolvedCluster {
-  const cluster = withoutSuspendedRoles(declared, facts);
+  const cluster = FEATURES.reduce((rest, feature) => feature.withoutSuspendedRoles?.(rest, facts) ?? rest, declared);
   const assumed = resolveClusterOffline(cluster, bundles);
   const record = deploymentRecordOf(cluster, facts);
   const specs = clusterSpecsOf(cluster, [
@@ -126,7 +126,7 @@ function placeInstances(
     components: ordered.map((spec) => spec.name),
     placed,
     deploymentRecord,
-    ...readFeatureState(cluster, facts),
+    ...FEATURES.reduce<Partial<ResolvedCluster>>((all, feature) => ({ ...all, ...feature.readState?.(cluster, facts) }), {}),
   });
 }
 
@@ -217,7 +217,7 @@ export function buildHostFactsRequest(
       famsOpsVersionPath(assumed.cluster, host),
       appliedInventoriesPath(assumed.cluster, host),
       deploymentRecordPath(assumed.cluster, host),
-      ...featureStatePathsOf(assumed.cluster, host),
+      ...FEATURES.flatMap((feature) => feature.statePathsOf?.(assumed.cluster, host) ?? []),
     ],
     dirs: all((layout) => layout.dirs.map((dir) => dir.path)),
     dataDirs: [...all((layout) => layout.dataDirs.map((dir) => dir.path)), ...deployed],
@@ -227,7 +227,7 @@ export function buildHostFactsRequest(
     scanned: all(({ dataDirs, service }) => dataDirs.map(({ path }) => ({ dir: path, component: service.component }))),
     bundles: [...uses.values()],
     logs: Object.fromEntries(layouts.flatMap(({ service }) => service.logs.slice(0, 1).map((log) => [service.component, log]))),
-    secrets: [...all(secretPathsOf), ...featureSecretPathsOf(assumed.cluster, host)],
+    secrets: [...all(secretPathsOf), ...FEATURES.flatMap((feature) => feature.secretPathsOf?.(assumed.cluster, host) ?? [])],
     services: assumed.components,
     names: [...new Set([...assumed.cluster.hosts.map((host) => host.address), ...names])],
   };

@@ -5,7 +5,7 @@ import type { FactsByHost } from '../../model/facts.js';
 import { isApplication } from '../../model/queries/applications.js';
 import { instancesOf } from '../../model/queries/instances.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { isSuspendedRole } from '../../registry/plan.js';
+import { FEATURES } from '../../registry/plan.js';
 import { isServiceActive } from '../../service-files/actions.js';
 import { formatList, pluralize } from '../../util/text.js';
 
@@ -49,7 +49,8 @@ function judgeDeployment(deployment: Deployment, resolved: ResolvedCluster, fact
   const isCurrent = oldInventory === undefined;
   const isMoving = isCurrent && isApplication(component) && declaredOn.length > 0;
   const isDeclined = isCurrent && deployment.isCarried === true;
-  if (declaredOn.includes(host) || isMoving || isDeclined || isSuspendedRole(component, cluster, facts)) return null;
+  const isSuspended = FEATURES.some((feature) => feature.isSuspendedRole?.(component, cluster, facts));
+  if (declaredOn.includes(host) || isMoving || isDeclined || isSuspended) return null;
   const target = deploymentName(deployment);
   if (!cluster.hosts.some(({ name }) => name === host)) return unknown(target, 'was launched on a host that this inventory lacks', FIX);
   const own = facts.get(host);

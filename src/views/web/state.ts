@@ -27,7 +27,7 @@ import { problemLine } from '../failure.js';
 import { toHotListView } from './hot.js';
 import { dashboardRowOfFinding, toGroupsView, toHostsView, toTopicsView } from './tables.js';
 import { roundToHundredths, sanitizeDisplayText, memoizeLast, toSection } from './sections.js';
-import { featureRowOfFinding, createFeatureSections } from '../../registry/views.js';
+import { createFeatureSections, FEATURES } from '../../registry/views.js';
 import { commandLine, firstSafeStep } from '../../model/checks/remedy.js';
 import { withInventory } from '../../model/checks/remedy-text.js';
 
@@ -128,7 +128,7 @@ const toFaultView = ({ findings, remedy }: FindingGroup, context: FindingContext
 function toFindingView({ report, also }: MergedFinding, { since, hosts }: FindingContext): FindingView {
   const { status, id, target, message } = report;
   const firstSeen = since.get(findingKey(report));
-  const place = featureRowOfFinding(report) ?? dashboardRowOfFinding(report, hosts);
+  const place = FEATURES.flatMap((feature) => feature.rowOfFinding?.(report) ?? [])[0] ?? dashboardRowOfFinding(report, hosts);
   return {
     status: toDisplayStatus(status),
     id,

@@ -1,5 +1,6 @@
 // The applications' part in checking a cluster from an old copy of the inventory or of their code.
 import { dirname } from 'node:path';
+import type { OtherCode } from '../../../feature.js';
 import type { Cluster } from '../../../model/cluster.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
@@ -10,13 +11,6 @@ import { applicationOfPrincipal } from '../model/principals.js';
 import { applicationsOf } from '../model/settings.js';
 import { deployedApplicationsOf } from '../plan/deployed.js';
 import { digestOf, hashOf, ownBundlesOf } from './stale-checkout.js';
-
-export interface OtherCode {
-  /** The identities of what is installed. */
-  readonly bundles: ResolvedCluster['bundles'];
-  /** Null unless another checkout has replaced the local code. */
-  readonly reason: string | null;
-}
 
 const ancestorsOf = (path: string): readonly string[] => (dirname(path) === path ? [path] : [path, ...ancestorsOf(dirname(path))]);
 

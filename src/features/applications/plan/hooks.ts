@@ -1,20 +1,36 @@
-// The contributions of the applications to planning. See src/registry/plan.ts.
+import type { Feature } from '../../../feature.js';
 import { recordedMirrorOf } from '../../mirror/model/record.js';
+import { readMirrorState } from '../../mirror/plan/hooks.js';
 import type { Cluster, Host } from '../../../model/cluster.js';
 import type { FactsByHost } from '../../../model/facts.js';
-import { applicationComponentOf, applicationNameOf } from '../../../model/queries/applications.js';
+import { applicationComponentOf, applicationNameOf, isApplication } from '../../../model/queries/applications.js';
+import { codeRecordPath, recordedApplicationsOf } from '../model/code-record.js';
 import { applicationPathsOf } from '../model/paths.js';
-import { withoutApplicationRoles } from '../model/placement.js';
-import { applicationsOf, secretVariablesOf, type Application } from '../model/settings.js';
+import { relocateApplications, withoutApplicationRoles } from '../model/placement.js';
+import { applicationsOf, type Application } from '../model/settings.js';
 
 const runsOn = ({ name }: Application, { roles }: Host): boolean => roles.includes(applicationComponentOf(name));
 
-/** These files are read on every host, because the application may have run on another one before, or been moved there since. */
-export const applicationStatePathsOf = (cluster: Cluster, host: Host): readonly string[] =>
-  applicationsOf(cluster).flatMap((application) => statePathsOf(application.name, cluster, host, runsOn(application, host)));
-
-export const removedApplicationPathsOf = (component: string, cluster: Cluster, host: Host): readonly string[] =>
-  statePathsOf(applicationNameOf(component), cluster, host, false);
+export const applicationsPlan: Feature['plan'] = {
+  // These files are read on every host, because the application may have run on another one before, or been moved there since.
+  statePathsOf: (cluster, host) => [
+    ...applicationsOf(cluster).flatMap((application) => statePathsOf(application.name, cluster, host, runsOn(application, host))),
+    ...(cluster.applications === undefined ? [] : [codeRecordPath(cluster, host)]),
+  ],
+  secretPathsOf: (cluster, host) =>
+    applicationsOf(cluster).flatMap((one) => (runsOn(one, host) ? [applicationPathsOf(one.name, cluster, host).secrets] : [])),
+  removedRolePathsOf: (component, cluster, host) => statePathsOf(applicationNameOf(component), cluster, host, false),
+  relocateRoles: relocateApplications,
+  // A standby runs no application, because the primary's copy works on the same records.
+  withoutSuspendedRoles: (cluster, facts) =>
+    applicationsOf(cluster).length > 0 && recordedMirrorOf(cluster, facts)?.record?.role === 'standby'
+      ? withoutApplicationRoles(cluster)
+      : cluster,
+  isSuspendedRole: (component, cluster, facts) =>
+    isApplication(component) && readMirrorState(cluster, facts).mirror?.record?.role === 'standby',
+  inheritedRolesOf: applicationsAfterFailover,
+  formerlyLaunchedRolesOf: recordedApplicationsOf,
+};
 
 function statePathsOf(name: string, cluster: Cluster, host: Host, hasLayout: boolean): readonly string[] {
   const paths = applicationPathsOf(name, cluster, host);
@@ -32,20 +48,6 @@ function statePathsOf(name: string, cluster: Cluster, host: Host, hasLayout: boo
     ...(hasLayout ? [pinned, previous, beforeDone] : ofLayout),
   ];
 }
-
-export const applicationSecretPathsOf = (cluster: Cluster, host: Host): readonly string[] =>
-  applicationsOf(cluster).flatMap((application) =>
-    runsOn(application, host) ? [applicationPathsOf(application.name, cluster, host).secrets] : [],
-  );
-
-export const applicationSecretVariablesOf = (cluster: Cluster): readonly string[] =>
-  applicationsOf(cluster).flatMap((application) => Object.values(secretVariablesOf(application, cluster)));
-
-/** A standby runs no application, because the primary's copy works on the same records. */
-export const withoutApplicationsOnStandby = (cluster: Cluster, facts: FactsByHost): Cluster =>
-  applicationsOf(cluster).length > 0 && recordedMirrorOf(cluster, facts)?.record?.role === 'standby'
-    ? withoutApplicationRoles(cluster)
-    : cluster;
 
 const FIRST_EPOCH = 1;
 

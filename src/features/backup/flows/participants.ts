@@ -1,4 +1,4 @@
-// How a feature saves and restores state that belongs with the records of topics. src/registry/flows.ts names the participants.
+// How a feature saves and restores state that belongs with the records of topics. src/registry/backup.ts names the participants.
 import type { LiveCluster } from '../../../model/live.js';
 import type { ClusterIds } from '../../../model/record-log.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';

@@ -44,9 +44,6 @@ declare module '../../../run/participants.js' {
   }
 }
 
-export const connectFlagsOf = ({ removeConnectors = [] }: ProvisionRequest): readonly string[] =>
-  removeConnectors.flatMap((name) => ['--remove-connector', name]);
-
 /** @throws AppError USAGE */
 export function requireConnectFlags({ connect }: Cluster, { removeConnectors = [] }: ProvisionRequest): void {
   if (removeConnectors.length > 0 && connect === undefined)

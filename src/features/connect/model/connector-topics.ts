@@ -1,7 +1,8 @@
 // The topics that a connector needs for itself. fams-ops creates them and grants their ACLs, so the inventory need not list them.
+import type { NeededTopic } from '../../../feature.js';
 import { KAFKA_INTERNAL_TOPICS, PROBE_TOPIC, HOT_LIST_SNAPSHOT_TOPIC } from '../../../model/queries/internal-topics.js';
 import { maxBrokerMessageBytes } from '../../../kafka/index.js';
-import type { Cluster, Topic } from '../../../model/cluster.js';
+import type { Cluster } from '../../../model/cluster.js';
 import type { Connector, ConnectorConfig } from './settings.js';
 import { CONNECT_TOPICS } from './names.js';
 import { connectedClientsOf, knownClientsOf } from './plugin-clients.js';
@@ -64,15 +65,10 @@ export function largestInputBytes(sink: Connector, { hosts, topics, connect }: D
   return Math.max(0, maxBrokerMessageBytes(hosts.flatMap(({ settings }) => settings.kafka ?? [])), ...limits);
 }
 
-export interface DerivedTopic extends Pick<Topic, 'name' | 'config'> {
-  /** Null for the cluster's default. */
-  readonly replicationFactor: number | null;
-}
-
 /** Each has one partition. @param cluster has only the declared topics */
-export function derivedTopicsOf(cluster: Declared): readonly DerivedTopic[] {
+export function derivedTopicsOf(cluster: Declared): readonly NeededTopic[] {
   const all = (cluster.connect?.connectors ?? []).flatMap((connector) =>
-    ownTopicsOf(connector).map(({ name, key, use }): DerivedTopic => {
+    ownTopicsOf(connector).map(({ name, key, use }): NeededTopic => {
       if (key !== DEAD_LETTER_KEY) return { name, replicationFactor: null, config: use === 'state' ? KEEP_EVERY_RECORD : {} };
       // The limit of an input topic applies to compressed batches. A dead letter is uncompressed, and can have a stack trace in its headers.
       const bytes = Math.min(MAX_INT - MIB, Math.max(16 * MIB, 2 * largestInputBytes(connector, cluster)));
@@ -85,7 +81,7 @@ export function derivedTopicsOf(cluster: Declared): readonly DerivedTopic[] {
     }),
   );
   // A shared dead letter topic must fit the largest records of any of its sinks.
-  const bytesOf = ({ config }: DerivedTopic): number => Number(config[MAX_BYTES_KEY] ?? 0);
+  const bytesOf = ({ config }: NeededTopic): number => Number(config[MAX_BYTES_KEY] ?? 0);
   return [...new Map(all.toSorted((a, b) => bytesOf(a) - bytesOf(b)).map((topic) => [topic.name, topic])).values()];
 }
 

@@ -1,7 +1,6 @@
 // Recognises secrets that a config has in plain text, by the key or by the value.
 import type { ConnectState, ReportedState, TaskActivity } from './admin.js';
 import type { ConnectorConfig } from './settings.js';
-import type { Cluster } from '../../../model/cluster.js';
 
 const HIDDEN = '[hidden]';
 
@@ -69,12 +68,3 @@ export const hideSecretProperties = (diff: string): string =>
   diff.replace(/^([ +-])([\w.-]+)=(.*)$/gm, (line, sign: string, key: string, value: string) =>
     looksLikeSecret(key, value) ? `${sign}${key}=${HIDDEN}` : line,
   );
-
-/** The environment variables that hold the connectors' secrets, and the secrets that a config has in plain text. */
-export function connectSecretsOf({ connect, hosts }: Cluster): Readonly<Record<'variables' | 'values', readonly string[]>> {
-  const connectors = connect?.connectors ?? [];
-  return {
-    variables: connectors.flatMap(({ secretsEnv }) => Object.values(secretsEnv)),
-    values: [...connectors, ...hosts.flatMap(({ settings }) => settings.connect ?? [])].flatMap(({ config }) => plainSecretsIn(config)),
-  };
-}

@@ -35,9 +35,6 @@ declare module '../../../run/participants.js' {
   }
 }
 
-export const mirrorFlagsOf = ({ newMirrorPassword }: ProvisionRequest): readonly string[] =>
-  newMirrorPassword === true ? ['--new-mirror-password'] : [];
-
 interface PlanningRun extends Pick<Run, 'cluster' | 'hasChanged'> {
   readonly options: Pick<Run['options'], 'limit' | 'signal' | 'sink'>;
   readonly dependencies: Pick<Run['dependencies'], 'clock'>;

@@ -1,17 +1,21 @@
-// The contributions of the mirror to planning. See src/registry/plan.ts.
-import type { Cluster, Host } from '../../../model/cluster.js';
+import type { Feature } from '../../../feature.js';
+import type { Cluster } from '../../../model/cluster.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import { simpleChange, type ClusterChange } from '../../../model/history.js';
 import type { ActionOfKind } from '../../../model/plan/action.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { mirrorResourcesOf } from '../model/claims.js';
 import { hasWorkers } from '../model/connect.js';
-import { isSelectedTopic, mirrorRecordPath } from '../model/names.js';
+import { isSelectedTopic, MIRROR_TOPICS, mirrorRecordPath } from '../model/names.js';
 import { recordedMirrorOf } from '../model/record.js';
 import { DECLARED_BY_PLANNER } from '../../../model/plan/effect.js';
 
-export const mirrorStatePathsOf = (cluster: Cluster, host: Host): readonly string[] =>
-  hasWorkers(cluster) ? [mirrorRecordPath(cluster, host)] : [];
+export const mirrorPlan: Feature['plan'] = {
+  statePathsOf: (cluster, host) => (hasWorkers(cluster) ? [mirrorRecordPath(cluster, host)] : []),
+  readState: readMirrorState,
+  internalTopics: MIRROR_TOPICS,
+  createsTopic: (topic, { mirror }) => isSelectedTopic(topic, mirror?.topics ?? []),
+};
 
 export function readMirrorState(cluster: Cluster, facts: FactsByHost): Pick<ResolvedCluster, 'mirror' | 'featureResources'> {
   if (!hasWorkers(cluster)) return {};
@@ -19,8 +23,6 @@ export function readMirrorState(cluster: Cluster, facts: FactsByHost): Pick<Reso
   const recorded = mirror === undefined ? {} : { mirror };
   return { ...recorded, featureResources: mirrorResourcesOf(recorded) };
 }
-
-export const isMirroredTopic = (topic: string, { mirror }: Cluster): boolean => isSelectedTopic(topic, mirror?.topics ?? []);
 
 export const MIRROR_CHANGES = {
   mirror: ({ summary }: ActionOfKind<'mirror'>): readonly ClusterChange[] => simpleChange('mirror', summary.replace(/^mirror, /, '')),

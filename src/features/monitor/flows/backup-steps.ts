@@ -6,7 +6,7 @@ import { backup } from '../../backup/flows/backup.js';
 import { withDirectoryLock } from '../../backup/flows/backup/directory-lock.js';
 import { IncompleteBackupError, lostRecordLines } from '../../backup/flows/backup/summary.js';
 import { backupWriteError, listDirectory, withDiskReserve } from '../../backup/live/files.js';
-import { BACKUP_FEATURES } from '../../../registry/flows.js';
+import { BACKUP_FEATURES } from '../../../registry/backup.js';
 import type { FlowOptions } from '../../../run/options.js';
 import { DAY_MS } from '../../../util/units.js';
 import { Restic } from '../live/restic.js';

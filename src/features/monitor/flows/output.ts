@@ -15,8 +15,11 @@ import {
   type Placeholders,
 } from './output/templates.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../../../run/options.js';
-import { featureAlertsOf, featureMonitoringOf } from '../../../registry/plan.js';
+import { backupMonitoring } from '../../backup/plan/monitoring.js';
 import { renderScrapeConfig } from './output/exporters.js';
+
+/** Each has a folder in templates/monitor, whose alert rules apply if the inventory has the section. */
+const SECTIONS_WITH_RULES = ['applications', 'connect', 'mirror'] as const;
 
 const ADD_RULES = 'add it to rule_files in prometheus.yml';
 const IMPORT_DASHBOARD = 'import it in Grafana: Dashboards > New > Import';
@@ -64,11 +67,11 @@ export async function monitor(options: MonitorOptions): Promise<Outcome<MonitorR
     inventory: requireUnquotedPath(inventory),
   };
   const quorum = cluster.hosts.some(({ roles }) => roles.includes('zookeeper')) ? 'zookeeper' : 'kraft';
-  const ofFeatures = featureMonitoringOf(options, placeholders.metrics);
+  const ofBackup = backupMonitoring(options, placeholders.metrics);
   const files = [
     ...healthCheckFiles(cluster, quorum, placeholders),
     ...(cluster.metrics === undefined ? [] : exporterFiles(cluster, quorum, placeholders)),
-    ...renderFiles(ofFeatures.files, { ...placeholders, ...ofFeatures.placeholders }),
+    ...renderFiles(ofBackup.files, { ...placeholders, ...ofBackup.placeholders }),
   ];
   await mkdir(output, { recursive: true }).catch((cause: unknown) => {
     throw new AppError('USAGE', 'Cannot create the output directory.', {
@@ -85,7 +88,7 @@ const healthCheckFiles = (cluster: Cluster, quorum: MetadataQuorumKind, placehol
   {
     name: 'prometheus-rules.yaml',
     use: ADD_RULES,
-    text: renderRules('prometheus-rules.yaml', [quorum, ...featureAlertsOf(cluster)], placeholders),
+    text: renderRules('prometheus-rules.yaml', [quorum, ...SECTIONS_WITH_RULES.filter((key) => cluster[key] !== undefined)], placeholders),
   },
   {
     name: 'grafana-dashboard.json',

@@ -1,13 +1,15 @@
 // The applications of one cluster of the pair.
+import type { FailoverParticipantOf } from '../../../mirror/flows/failover/participant.js';
 import type { MemberContext } from '../../../mirror/flows/member/host-state.js';
 import type { ApplicationCheckpoint } from '../../model/checkpoint.js';
 import { applicationOfPrincipal } from '../../model/principals.js';
 import { checkpointsOf } from '../checkpoints.js';
+import { failoverParticipantOf } from '../failover.js';
 
 const REQUEST_MS = 30_000;
 
 /** A counted failover also deletes the ACLs of the application; see model/failovers.ts. */
-export const memberCheckpointsOf = (context: MemberContext): readonly ApplicationCheckpoint[] =>
+const memberCheckpointsOf = (context: MemberContext): readonly ApplicationCheckpoint[] =>
   checkpointsOf(context).map((application) => ({
     ...application,
     countFailover: async () => {
@@ -17,3 +19,6 @@ export const memberCheckpointsOf = (context: MemberContext): readonly Applicatio
         if (applicationOfPrincipal(principal) === application.name) await users?.remove(principal);
     },
   }));
+
+export const checkpointHandoverOf: FailoverParticipantOf = (target, source) =>
+  failoverParticipantOf(memberCheckpointsOf(target), source === null ? [] : memberCheckpointsOf(source));

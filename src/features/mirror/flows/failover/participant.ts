@@ -1,4 +1,4 @@
-// How the state of applications follows a failover. src/registry/flows.ts names the participant.
+// How the state of applications follows a failover. src/commands/failover.ts names the participant.
 import type { AppError } from '../../../../errors/app-error.js';
 import type { GroupWithOffsets } from '../../../../model/observed.js';
 import type { Translation } from '../../live/translate.js';
