@@ -27,7 +27,7 @@ export const DEPLOY_MS = 1_800_000;
 export const BEFORE_LAUNCH = [...LATE_BATCHES, 'host.config', 'host.bundle'];
 const RECORDS = Array.from({ length: 1000 }, (_, i) => `record ${i}`);
 
-class Upgrade {
+export class Upgrade {
   private readonly restarts: readonly string[];
   private readonly commit: string;
   private readonly cluster: TestCluster;
