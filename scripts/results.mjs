@@ -379,7 +379,7 @@ export const RESULTS = {
     example: { connectors: [CONNECTOR], missing: [] },
     notes: [
       '`state` is what Connect reports. `status`, `message`, `fix` and `commands` are those of the checks `connect.tasks` and `connect.records`.',
-      '`version` is that of the plugin. `dropped` counts the skipped records that no dead letter topic holds. It and `deadLettered` are null if a worker does not report them.',
+      '`version` is that of the plugin. `dropped` counts the skipped records that no dead letter topic holds.',
       "`lag` is a sink's consumer lag in records, and null for a source. `records` counts from the start of the task.",
       '`missing` names the connectors of the inventory that do not exist yet.',
     ],

@@ -15,8 +15,8 @@ export const KAFKA_08: Generation = {
     // There are no totals to reset before the first run.
     const stat = await machine.zooKeeperShell('stat', `${ROOT}/commit`);
     if (!stat.includes('dataLength')) return;
-    const output = await machine.zooKeeperShell('create', `${ROOT}/begin-anew`, 'yes');
-    if (!output.includes('Created')) throw new Error(`could not reset the totals: ${output}`);
+    const output = await machine.zooKeeperShell('rmr', ROOT);
+    if (output.includes('Exception')) throw new Error(`could not reset the totals: ${output}`);
   },
 };
 
@@ -27,5 +27,5 @@ export const KAFKA_4: Generation = {
   kafka: { version: '4.4.0' },
   cluster: { access: 'open' },
   kcat: [],
-  beginAnew: (machine) => machine.write(SNAPSHOTS, 'begin-anew'),
+  beginAnew: (machine) => machine.deleteRecords(SNAPSHOTS),
 };

@@ -43,7 +43,7 @@ export interface Generation {
   readonly cluster: object;
   /** Options for kcat. */
   readonly kcat: readonly string[];
-  /** Resets the totals and offsets by the documented procedure. */
+  /** Discards the totals and offsets. Unlike `hot reset`, it does not start the calculator. */
   readonly beginAnew: (machine: Machine) => Promise<void>;
 }
 
@@ -102,9 +102,11 @@ export class Machine {
     return (await run(this.bin('kafka-run-class.sh'), args, { env: { KAFKA_HEAP_OPTS: `-Xmx${heap}` } })).stdout;
   }
 
-  /** Writes one line to a topic. */
-  async write(topic: string, line: string): Promise<void> {
-    await run(this.bin('kafka-console-producer.sh'), ['--bootstrap-server', this.broker, '--topic', topic], { input: `${line}\n` });
+  /** Empties a topic with one partition. */
+  async deleteRecords(topic: string): Promise<void> {
+    const file = join(this.dir, 'delete.json');
+    await writeFile(file, JSON.stringify({ version: 1, partitions: [{ topic, partition: 0, offset: -1 }] }));
+    await run(this.bin('kafka-delete-records.sh'), ['--bootstrap-server', this.broker, '--offset-json-file', file]);
   }
 
   /** Runs one ZooKeeper shell command. The shell reports the result on standard error, not through its exit code. */

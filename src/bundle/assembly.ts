@@ -8,7 +8,7 @@ import { bundleDigestOf, type UnpackedFile } from './identity.js';
 import { bundleTemplateDirOf, type BundleLockFile } from './lock.js';
 import type { SoftwareProduct } from './product.js';
 import { shippedFilesIn } from './shipped-files.js';
-import type { Compression, TarFile } from './archive/tarball.js';
+import type { TarFile } from './archive/tarball.js';
 import { sha256 } from '../util/sha256.js';
 
 const JAR_MODE = 0o644;
@@ -24,17 +24,11 @@ export function assembledBundleIdentity(product: SoftwareProduct, lock: BundleLo
 }
 
 /** Creates the archive `to` from the jars in `dir` and the template files. */
-export async function assembleBundle(
-  product: SoftwareProduct,
-  lock: BundleLockFile,
-  dir: string,
-  to: string,
-  compression?: Compression,
-): Promise<void> {
+export async function assembleBundle(product: SoftwareProduct, lock: BundleLockFile, dir: string, to: string): Promise<void> {
   const { writeTarball } = await import('./archive/tarball.js');
   const folder = product.foldersOf(lock).jars;
   const jars = lock.jars.map(async ({ file }) => ({ path: `${folder}/${file}`, mode: JAR_MODE, content: await readFile(join(dir, file)) }));
-  await writeTarball(to, product.directoryOf(lock), [...templateFiles(product, lock), ...(await Promise.all(jars))], compression);
+  await writeTarball(to, product.directoryOf(lock), [...templateFiles(product, lock), ...(await Promise.all(jars))], 'stored');
 }
 
 /** Sets modes explicitly, because a umask may have changed those in the checkout. */

@@ -8,7 +8,6 @@ import type { HostName } from '../model/cluster.js';
 import type { LiveCluster } from '../model/live.js';
 import { officialChecksumOf } from '../model/official-archives.js';
 import { requireMatchingRelease, inspectArchive, type ArchiveInspection } from './archive/inspection.js';
-import type { Compression } from './archive/tarball.js';
 import { assembleBundle, assembledBundleIdentity } from './assembly.js';
 import { withTempDirectory, shortHash } from './cache.js';
 import { download, parseFileUrl, redactUrl, parseDownloadUrl } from './download.js';
@@ -130,7 +129,7 @@ async function obtainAssembled(product: SoftwareProduct, wanted: RequiredRelease
   const archive = join(options.cacheDir, `${identity.directory}-${identity.digest.slice(0, 32)}.tgz`);
   const cached = await findCachedArchive(product, archive, { ...wanted, sha256: null, sha512: undefined }, options, identity.digest);
   if (cached === undefined && options.offline) throw offlineError(product, identity.directory);
-  const result = cached ?? (await buildArchive(product, lock, { identity, archive, wanted }, options));
+  const result = cached ?? (await buildArchive(product, lock, { identity, archive }, options));
   requireMatchingRelease(product, archive, result, wanted);
   return { ...result, files: identity.files ?? [], unpackedBytes: pinnedBytesOf(lock), archive, source: 'maven', official: false };
 }
@@ -144,7 +143,7 @@ async function resolveLockFile(product: SoftwareProduct, wanted: RequiredRelease
 async function buildArchive(
   product: SoftwareProduct,
   lock: BundleLockFile,
-  { identity, archive, wanted }: { readonly identity: SoftwareArchiveIdentity; readonly archive: string; readonly wanted: RequiredRelease },
+  { identity, archive }: { readonly identity: SoftwareArchiveIdentity; readonly archive: string },
   options: ObtainBundleOptions,
 ): Promise<ArchiveInspection> {
   const { signal } = options;
@@ -153,16 +152,9 @@ async function buildArchive(
     const workaround = product.downloadWorkaround ?? `Or set ${inventoryKeyOf(product)} to the path or URL of the official archive.`;
     await fetchJars(lock, dir, { ...options, purpose: "fetch the bundle's jars", workaround });
     options.detail?.('creating the archive');
-    const assemble = async (compression: Compression): Promise<readonly [string, ArchiveInspection]> => {
-      const path = join(dir, `${compression}.tgz`);
-      await assembleBundle(product, lock, dir, path, compression);
-      return [path, await inspectArchive(product, path, { ...lock, sha256: null }, { signal })];
-    };
-    const stored = await assemble('stored');
-    const [, { sha256, sha512 }] = stored;
-    // An inventory may have the checksum of the compressed archive that fams-ops 0.8.0 assembled.
-    const isWanted = (wanted.sha256 ?? sha256) === sha256 && (wanted.sha512 ?? sha512) === sha512;
-    const [file, result] = isWanted ? stored : await assemble('compressed');
+    const file = join(dir, 'assembled.tgz');
+    await assembleBundle(product, lock, dir, file);
+    const result = await inspectArchive(product, file, { ...lock, sha256: null }, { signal });
     if (result.digest !== identity.digest) throw new Error(`the assembled bundle has digest ${result.digest}, expected ${identity.digest}`);
     await rename(file, archive);
     return result;

@@ -42,8 +42,6 @@ export default class Verify extends BaseCommand<typeof Verify, VerifyResult | He
     }),
     skip: Flags.string({ helpValue: 'ID,', ...commaSeparated, summary: 'Skip these checks.' }),
     fast: Flags.boolean({ summary: 'Skip the checks that start a JVM.' }),
-    // Released, but it has no effect.
-    deep: Flags.boolean({ exclusive: ['fast', 'watch'], hidden: true }),
     topic: Flags.string({ helpValue: 'NAME', summary: 'Use this topic for the console client round trip instead of the probe topic.' }),
     compare: Flags.string({
       helpValue: '[TOPIC,]',

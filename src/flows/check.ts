@@ -2,7 +2,6 @@
 import { sshLoginTimeSource } from '../model/checks/check.js';
 import { AppError } from '../errors/app-error.js';
 import { nearestName } from '../errors/nearest.js';
-import { RENAMED_PREFLIGHT_CHECKS } from '../inventory/deprecated.js';
 import { formatWarnings, loadInventory } from '../inventory/load.js';
 import type { Check, CheckReport, HealthVerdict } from '../model/check.js';
 import type { Cluster } from '../model/cluster.js';
@@ -84,8 +83,7 @@ export interface CheckExplanations {
 /** @param named a check id, or a prefix that ends before a dot. @throws AppError USAGE if no check matches */
 export function explainChecks(named: string): Outcome<CheckExplanations> {
   const all = [hostSsh, ...hostChecks].map(({ id, title, explain }) => ({ id, title, explain }));
-  const wanted = RENAMED_PREFLIGHT_CHECKS[named] ?? named;
-  const chosen = all.filter(({ id }) => id === wanted || id.startsWith(`${wanted}.`));
+  const chosen = all.filter(({ id }) => id === named || id.startsWith(`${named}.`));
   const ids = all.map(({ id }) => id);
   if (chosen.length > 0) return successOutcome(null, { checks: chosen });
   const guess = nearestName(named, ids);

@@ -4,8 +4,6 @@ import { AppError, type InventoryProblem } from '../errors/app-error.js';
 import type { Cluster } from '../model/cluster.js';
 import { clusterFromInventory, type ClusterModelOptions } from './build/build.js';
 import { INVENTORY_DEFAULTS } from './build/defaults.js';
-import type { DefaultRoleScope } from './build/roles.js';
-import { migrateDeprecatedKeys } from './deprecated.js';
 import { completionsOf, PLACEHOLDER_HOST, type Omission, type OmittedLine } from './omissions.js';
 import { checkClientListeners } from './rules/client-listener.js';
 import { reportSchemaIssue, flattenUnionIssue, type SchemaIssue } from './text/explain.js';
@@ -49,54 +47,25 @@ export const parseInventory = (text: string, file: string, options: ParseOptions
 
 /** @throws AppError INVENTORY_INVALID listing all problems in file order */
 export function parseInventorySource(source: InventorySource, options: ParseOptions): ParsedInventory {
-  const file = source.files.top.path;
-  const validateWith = (defaults: DefaultRoleScope): ValidationResult => {
-    const problems = new InventoryProblemCollector(source);
-    const cluster = source.value === undefined ? undefined : validate(source, problems, { ...options, defaults });
-    return { cluster, errors: problems.list('error'), warnings: problems.list('warning') };
-  };
-  const full = validateWith('all');
-  const [first] = full.errors;
-  if (full.cluster !== undefined && first === undefined) return deepFreeze({ cluster: full.cluster, warnings: [...full.warnings] });
-  // Compatibility: fams-ops 0.1.0 gave no host default Spark roles if any host had `roles`. Retry validation without those defaults.
-  const { cluster, errors, warnings } = first !== undefined && hasMixedRoles(full.cluster) ? validateWith('storage') : full;
-  if (first === undefined || cluster === undefined || errors.length > 0)
-    throw invalidInventoryError(file, full.errors, findOmission(source, options));
-  return deepFreeze({ cluster, warnings: [skippedStreamingWarning(first), ...warnings] });
+  const problems = new InventoryProblemCollector(source);
+  const cluster = source.value === undefined ? undefined : validate(source, problems, options);
+  const errors = problems.list('error');
+  if (cluster === undefined || errors.length > 0) throw invalidInventoryError(source.files.top.path, errors, findOmission(source, options));
+  return deepFreeze({ cluster, warnings: [...problems.list('warning')] });
 }
 
 /** For an invalid inventory. Null unless a single missing line explains all its errors. */
 export function findOmission(source: InventorySource, options: ParseOptions): Omission | null {
   if (source.faults.length > 0) return null;
   const schema = inventorySchema(options.specs);
-  const migrated = migrateDeprecatedKeys(source, options.specs, new InventoryProblemCollector(source));
-  for (const { line, value } of completionsOf(migrated)) {
+  for (const { line, value } of completionsOf(source.value)) {
     if (!parseWithQuotedNumbers(schema, value).parsed.success) continue;
     const problems = new InventoryProblemCollector(source);
-    const cluster = validate(source, problems, { ...options, defaults: 'all' }, value);
+    const cluster = validate(source, problems, options, value);
     if (cluster !== undefined && problems.list('error').length === 0)
       return { line, draft: { ...cluster, hosts: cluster.hosts.filter(({ address }) => address !== PLACEHOLDER_HOST) } };
   }
   return null;
-}
-
-interface ValidationResult {
-  readonly cluster: Cluster | undefined;
-  readonly errors: readonly InventoryProblem[];
-  readonly warnings: readonly InventoryProblem[];
-}
-
-const hasMixedRoles = (cluster: Cluster | undefined): boolean =>
-  new Set(cluster?.hosts.map(({ byDefault }) => byDefault === true)).size === 2;
-
-const skippedStreamingWarning = (problem: InventoryProblem): InventoryProblem => ({
-  ...problem,
-  severity: 'warning',
-  message: `default streaming roles were not assigned because of this problem: ${problem.message}`,
-});
-
-interface ValidateOptions extends ParseOptions {
-  readonly defaults: DefaultRoleScope;
 }
 
 /**
@@ -106,12 +75,12 @@ interface ValidateOptions extends ParseOptions {
 function validate(
   source: InventorySource,
   problems: InventoryProblemCollector,
-  options: ValidateOptions,
+  options: ParseOptions,
   completed?: object,
 ): Cluster | undefined {
   const { specs } = options;
   const schema = inventorySchema(specs);
-  const { value, parsed } = parseWithQuotedNumbers(schema, completed ?? migrateDeprecatedKeys(source, specs, problems));
+  const { value, parsed } = parseWithQuotedNumbers(schema, completed ?? source.value);
   const issues = (parsed.error?.issues ?? []).flatMap(flattenUnionIssue).filter(isNotRedundant);
   // The YAML parser has already reported values that are missing because of an undefined alias.
   const isReported = ({ path }: SchemaIssue): boolean =>
@@ -125,7 +94,7 @@ function validate(
   if (inventory === undefined) return undefined;
   const releaseSpecs = componentSpecsFor({ kafka: { version: kafkaSectionOf(inventory).version ?? INVENTORY_DEFAULTS.kafka.version } });
   const rolesKnown = checkHostRolesExist({ inventory, specs: releaseSpecs, problems });
-  const cluster = clusterFromInventory(inventory, source, source.files.top.path, { ...options, specs: releaseSpecs }, options.defaults);
+  const cluster = clusterFromInventory(inventory, source, source.files.top.path, { ...options, specs: releaseSpecs });
   const context: InventoryRuleContext = {
     cluster,
     inventory,

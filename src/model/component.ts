@@ -290,6 +290,4 @@ export interface ServiceDefinition {
   readonly logs: readonly string[];
   /** Time after which a stop counts as stuck. */
   readonly stopMs: number;
-  /** Whether the script that records end offsets once a minute runs alongside the service; see offset-samples.ts. */
-  readonly hasOffsetSampler: boolean;
 }

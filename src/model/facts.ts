@@ -153,7 +153,7 @@ export type FileFacts =
 export type SecretFileFacts =
   | { readonly kind: 'absent' }
   /** `sha256` is null if the file is unreadable. */
-  | { readonly kind: 'there'; readonly mode: number; readonly owner: string; readonly sha256: string | null };
+  | { readonly kind: 'there'; readonly mode: number; readonly owner: string; readonly sha256: string | null; readonly bytes?: number };
 
 export type DirFacts = (
   | { readonly kind: 'absent'; readonly disk: DiskFacts | null }
@@ -242,8 +242,6 @@ export interface ServiceFacts {
   readonly managed: boolean;
   /** The mechanism that restarts the service after a reboot; null if there is none. */
   readonly bootedBy: 'systemd' | 'cron' | null;
-  /** Whether the script that records end offsets once a minute is running; see offset-samples.ts. */
-  readonly hasOffsetSampler: boolean;
   /** Number of restarts by the current supervisor. */
   readonly restarts: number;
   /** Hash of the files whose change requires a restart, as they were when the JVM started. */

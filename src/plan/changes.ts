@@ -47,7 +47,6 @@ const CHANGES: { readonly [K in ActionKind]: ChangeDescriber<K> } = {
           hosts: [],
         })),
   'service-boot': none,
-  'service-marks': none,
   'service-supervisor': none,
   'catch-up': none,
   elect: none,

@@ -68,7 +68,7 @@ function serviceOf(component: ComponentName, host: Host, cluster: Cluster): Serv
   const { base, bin, log } = hostDirsOf(cluster, host);
   const run = `${bin}/${component}.run`;
   const logs = [`${log}/${component}.out`];
-  return { component, base, run, watched: [], fingerprint: '', logs, stopMs: STOP_MS, hasOffsetSampler: false };
+  return { component, base, run, watched: [], fingerprint: '', logs, stopMs: STOP_MS };
 }
 
 /** The longest stop timeout of any component. */

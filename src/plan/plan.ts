@@ -11,7 +11,8 @@ import { dropUnreachableHosts, filterComponents } from './component-filter.js';
 import { hasIncompatibleCertificate, plannerOf } from '../kafka/index.js';
 import { startDependencies } from './order.js';
 import { electionStagesAfter } from './preferred-election.js';
-import { offsetSamplerStage, supervisorUpdateStage, withRetriesStopped } from './supervisors.js';
+import { supervisorUpdateStage } from './migrations/supervisors.js';
+import { withRetriesStopped } from './supervisors.js';
 import { planHostSetup } from './prepare.js';
 import { planStorageRepairs } from './repair/stages.js';
 import { planEmptyMemberStart } from './empty-members.js';
@@ -146,7 +147,6 @@ function planServices(
     ...components.flatMap((component) => serviceStages(resolved, component, facts, orphans, { hasRun, growth })),
     supervisorUpdateStage(running, facts),
     enableAtBootStage(running, facts),
-    offsetSamplerStage(running, facts),
   ];
   return deferGrowthFiles(stages, growth).filter((stage) => stage.actions.length > 0);
 }

@@ -63,7 +63,6 @@ export function buildJvmService(
       fingerprint: fingerprintFiles(watched),
       logs: jvm.logs.map((name) => `${dirs.log}/${name}`),
       stopMs: jvm.stopMs,
-      hasOffsetSampler: jvm.sampledDirs !== undefined,
     },
     files: [
       // The start script runs these scripts, so they are written first.

@@ -18,7 +18,7 @@ export function formatClusterHistory({ events, older, since, unread }: HistoryRe
     wrapWithHangingIndent('', `Could not read history: ${host === null ? '' : `${host}: `}${toSingleLine(reason)}`, columns),
   );
   if (since === null) {
-    const notice = 'No history yet. It starts with the next fams-ops run that changes the cluster; older versions did not record one.';
+    const notice = 'No history yet. It starts with the next fams-ops run that changes the cluster.';
     return [...missing, wrapWithHangingIndent('', notice, columns)].join('\n');
   }
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;

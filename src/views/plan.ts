@@ -26,7 +26,6 @@ const SUMMARY_LABELS: Readonly<Partial<Record<ActionKind, string>>> = {
   'disk-reserve': 'disk reserves to set',
   'service-start': 'services to start',
   'service-boot': 'services to enable at boot',
-  'service-marks': 'offset samplers to enable',
   'service-supervisor': 'supervisors to update',
   'topic-create': 'topics to create',
 };

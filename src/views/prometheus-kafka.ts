@@ -90,13 +90,10 @@ function groupFamilies(groups: readonly ConsumerGroup[]): readonly MetricFamily[
       'Committed offset of the consumer group.',
       all.flatMap((row) => sample({ consumergroup: row.name, ...labelsOf(row) }, row.committed)),
     ),
-    // Also export the lag under the name that earlier fams-ops versions used, because existing alerts may depend on it.
-    ...['kafka_consumergroup_lag', 'kafka_consumergroupzookeeper_lag_zookeeper'].map((name) =>
-      gauge(
-        name,
-        'Consumer lag in records.',
-        all.flatMap((row) => sample({ consumergroup: row.name, ...labelsOf(row) }, lagOf(row))),
-      ),
+    gauge(
+      'kafka_consumergroup_lag',
+      'Consumer lag in records.',
+      all.flatMap((row) => sample({ consumergroup: row.name, ...labelsOf(row) }, lagOf(row))),
     ),
   ];
 }

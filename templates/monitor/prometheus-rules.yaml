@@ -22,16 +22,16 @@ groups:
         annotations:
           summary: 'Prometheus has no fams-ops metrics for cluster ${cluster}'
           remedy: 'Check that ${metrics} exists and that node_exporter runs with --collector.textfile.directory set to its directory.'
-      # One alert per root cause. Before 0.8.0, fams-ops wrote only the status of each check.
+      # One alert per root cause.
       - alert: FamsOpsCritical
-        expr: (fams_ops_cause_status or on (cluster) fams_ops_check_status) == 2
+        expr: fams_ops_cause_status == 2
         for: 2m
         labels: { severity: critical }
         annotations:
           summary: 'Check {{ $labels.check }} is critical for {{ $labels.target }} in cluster {{ $labels.cluster }}'
           remedy: 'Run "fams-ops verify --fast -i ${inventory}" to see how to fix it. "fams-ops verify --explain {{ $labels.check }}" describes the check.'
       - alert: FamsOpsWarning
-        expr: (fams_ops_cause_status or on (cluster) fams_ops_check_status) > 0 != 2
+        expr: fams_ops_cause_status > 0 != 2
         for: 15m
         labels: { severity: warning }
         annotations:

@@ -171,7 +171,6 @@ a_service() {
   line booted-by "$1 $by"
   if [ "$now" = stopped ] && [ -e "$run.down" ]; then line down "$1"; fi
   if [ "$now" = stopped ] && [ -e "$run.finished" ]; then line finished "$1"; fi
-  if lives "$run.marks.pid"; then line marks "$1"; fi
   if [ "$supervisor" != - ] && is_outdated; then line old-supervisor "$1"; fi
   if managed "$supervisor"; then line managed "$1"; fi
   if [ -n "$jvm" ] && [ -n "$version" ]; then

@@ -1,5 +1,5 @@
 # history-look.sh BASE COMPONENT... (after records.sh): prints the cluster history stored on this host. Read-only.
-# Records: `now SECONDS`, `booted BOOT_ID SECONDS`, `since N SECONDS`. Blocks: `runs`, `seen`, `events N`, `out N`.
+# Records: `now SECONDS`, `booted BOOT_ID SECONDS`. Blocks: `runs`, `seen`, `events N`.
 # N is the index of the component. Times are epoch seconds.
 base=$1
 shift
@@ -17,13 +17,6 @@ booted() {
   done </proc/stat
 }
 
-# Prints the service exits that supervisors from earlier releases wrote to the .out file.
-out() {
-  for file in "$1.1" "$1"; do
-    [ ! -f "$file" ] || grep -aE '^[0-9T:-]+Z fams-ops: (ended|gave up) ' "$file"
-  done | tail -n 200 | cut -c 1-300
-}
-
 look() {
   echo 'fams-facts 1'
   line now "$(date +%s)"
@@ -32,9 +25,7 @@ look() {
   [ ! -f "$base/history/seen.json" ] || block seen cat "$base/history/seen.json"
   number=0
   for component in "$@"; do
-    run=$base/run/$component
-    if { read -r since <"$run.since"; } 2>/dev/null; then line since "$number $since"; fi
-    if [ -f "$run.events" ]; then block "events $number" tail -n 500 "$run.events"; else block "out $number" out "$base/log/$component.out"; fi
+    [ ! -f "$base/run/$component.events" ] || block "events $number" tail -n 500 "$base/run/$component.events"
     number=$((number + 1))
   done
   echo end

@@ -5,7 +5,6 @@
 # service.sh status BASE COMPONENT                           prints its state
 # service.sh boot BASE COMPONENT                             starts it after a reboot, unless the operator stopped it
 # service.sh enlist BASE COMPONENT                           enables it at boot, without starting or stopping it
-# service.sh marks BASE COMPONENT                            starts the offset sampler (marks.sh) for a running broker
 # service.sh renew BASE COMPONENT                            replaces a supervisor from an earlier release; the service keeps running
 #
 # Prints `state running|starting|orphan|stopped|failed`, `pid N`, `supervisor N` and `changed yes|no`. `start` also prints `files earlier`
@@ -13,7 +12,7 @@
 # Exit codes: 0 success, 1 could not start, 2 invalid arguments, 3 still running after the timeout, 4 running without a supervisor.
 set -u
 [ $# -ge 3 ] || {
-  echo 'usage: service.sh start|stop|restart|status|boot|enlist|marks|renew BASE COMPONENT ...' >&2
+  echo 'usage: service.sh start|stop|restart|status|boot|enlist|renew BASE COMPONENT ...' >&2
   exit 2
 }
 verb=$1
@@ -278,26 +277,6 @@ stop() {
   exit 3
 }
 
-# marks: starts the offset sampler, which supervisors from earlier releases do not do.
-marks() {
-  look
-  if [ -n "$supervisor" ] && ! lives "$run.marks.pid"; then
-    apart sh "$base/bin/marks.sh" "$base" "$component" >/dev/null 2>&1
-    changed=yes
-    clock
-    began=$up
-    until lives "$run.marks.pid"; do
-      clock
-      [ $((up - began)) -lt "$start_deadline" ] || {
-        say "$base/bin/marks.sh did not write $run.marks.pid within $start_deadline s"
-        exit 1
-      }
-      nap
-    done
-  fi
-  printf 'changed %s\n' "$changed"
-}
-
 # renew: runs detached, because a lost connection must not leave the service without a supervisor.
 renew() {
   look
@@ -348,7 +327,6 @@ renewing() {
 case $verb in
   renew) renew ;;
   renewing) renewing ;;
-  marks) marks ;;
   start) start "$@" ;;
   stop) stop "$@" ;;
   restart) restart "$@" ;;

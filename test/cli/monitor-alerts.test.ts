@@ -36,8 +36,8 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
   FamsOpsCannotLook: fromVerify({ [`fams_ops_up{${VERIFY}}`]: [1, 0] }),
   FamsOpsDoesNotRun: fromVerify({ [`fams_ops_verify_last_run_timestamp_seconds{${VERIFY}}`]: [now, now(PHASE)] }),
   FamsOpsMetricsAreGone: fromVerify({ [`fams_ops_up{${VERIFY}}`]: [1, 'absent'] }),
-  FamsOpsCritical: fromVerify({ [`fams_ops_check_status{${VERIFY},check="kafka.isr",target="t"}`]: [1, 2] }),
-  FamsOpsWarning: fromVerify({ [`fams_ops_check_status{${VERIFY},check="kafka.isr",target="t"}`]: [0, (minute) => 1 + 2 * (minute % 2)] }),
+  FamsOpsCritical: fromVerify({ [`fams_ops_cause_status{${VERIFY},check="kafka.isr",target="t"}`]: [1, 2] }),
+  FamsOpsWarning: fromVerify({ [`fams_ops_cause_status{${VERIFY},check="kafka.isr",target="t"}`]: [0, (minute) => 1 + 2 * (minute % 2)] }),
   KafkaPartitionsOffline: {
     series: { [`kafka_controller_kafkacontroller_offlinepartitionscount{${VERIFY}}`]: [0, 2] },
     whenGone: 'KafkaPartitionsOffline',

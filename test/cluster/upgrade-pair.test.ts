@@ -1,4 +1,4 @@
-// A pair that an earlier release has left in the middle of a failover goes on, without copying its topics again.
+// A pair that an earlier release has failed over, or left in the middle of a failover, goes on, without copying its topics again.
 // @module-tag mvn
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -11,13 +11,19 @@ import { buildRelease, releaseAvailable } from '../support/bed/previous-release.
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 import { waitUntil } from '../support/runner/wait-until.js';
 
-const RELEASES = { '0.6.0': 'd13b2431', '0.10.0': '239a4f7b' };
+/** The workers of 0.6.0 lack the mirror's connector, so that release has to finish its own failover. */
+const RELEASES = [
+  { version: '0.6.0', commit: 'd13b2431', isInterrupted: false },
+  { version: '0.10.0', commit: '239a4f7b', isInterrupted: true },
+];
 const options = { hosts: 2, generation: KAFKA_4, deploy: 'nothing', timeout: 900_000 } as const;
 
-for (const [version, commit] of Object.entries(RELEASES))
-  describeCluster(`upgrade of a pair from ${version}`, { ...options, needs: releaseAvailable(commit) }, ({ bed }) => tests(bed, commit));
+for (const { version, commit, isInterrupted } of RELEASES)
+  describeCluster(`upgrade of a pair from ${version}`, { ...options, needs: releaseAvailable(commit) }, ({ bed }) =>
+    tests(bed, commit, isInterrupted),
+  );
 
-function tests(bed: Bed, commit: string): void {
+function tests(bed: Bed, commit: string, isInterrupted: boolean): void {
   const small = { connect: { heap: '300m' } };
   const east = new Site(bed, 'east', 1, small, { topics: [{ name: 'orders', partitions: 2 }] });
   const west = new Site(bed, 'west', 2, small, { mirror: { from: 'east.yaml', topics: ['orders*'] } });
@@ -48,12 +54,14 @@ function tests(bed: Bed, commit: string): void {
     await produce(east);
     await east.consume('shop-1', 'orders', 30);
     ids = await topicIds();
-    await new Fams(bed, 'west', program).killAt(/Translating/, 'failover', '--yes');
+    const standby = new Fams(bed, 'west', program);
+    await (isInterrupted ? standby.killAt(/Translating/, 'failover', '--yes') : standby.succeed('failover', '--yes'));
   }, 1_200_000);
 
-  it('finishes the failover with the old workers', async () => {
+  it('the new primary is mirrored back by the old workers', async () => {
     // The group may have offsets in only one partition, so the last test counts its unread records.
-    expect((await west.fams.succeed('failover', '--yes')).result.groups).toMatchObject([{ name: 'shop-1', reread: 0, missing: 0 }]);
+    if (isInterrupted)
+      expect((await west.fams.succeed('failover', '--yes')).result.groups).toMatchObject([{ name: 'shop-1', reread: 0, missing: 0 }]);
     await produce(west);
     await expectEqualLogs(200);
   });

@@ -60,8 +60,6 @@ export class SimulatedCluster {
   /** Whether fams-ops reaches its hosts. */
   hasSsh = true;
   hasWorkers = true;
-  /** False for the workers of 0.6.0. */
-  hasMirrorConnector = true;
   /** Whether its workers cannot reach the peer. */
   isCutOff = false;
   /** While it is not up: its brokers hang, and its hosts respond. */
@@ -288,7 +286,6 @@ export class SimulatedCluster {
       bypasses: [],
       problems: [],
       connectors: this.hasWorkers ? this.workers.deployed() : null,
-      hasMirrorConnector: this.hasMirrorConnector,
       isExactlyOnce: true,
       sinkGroups: this.sinkGroups,
       brokers: 1,

@@ -14,8 +14,6 @@ type StoredOffset = Readonly<Record<string, number>> & { readonly offset: number
 
 const storedOffsetSchema = z.object({ offset: z.number() }).catchall(z.number());
 
-const isOurs = (config: ConnectorConfig): boolean => config['connector.class']?.startsWith('fams.') === true;
-
 /** MirroredTopic.java. */
 function entryOf(config: ConnectorConfig, topic: string): { tombstoneMs: number; primaryId: string; standbyId: string } {
   const entry = config['fams-ops.topics']?.split(',').find((one) => one.startsWith(`${topic}:`));
@@ -82,19 +80,17 @@ export class MirrorMaker {
     if (this.connectors.size + this.zombies.size === 0 || !cluster.isUp || !cluster.hasWorkers) return;
     const config = this.configOf(RECORDS_CONNECTOR) ?? {};
     const isConnected = source.isUp && !cluster.isCutOff && cluster.peerPassword !== null && cluster.peerPassword === source.password;
-    if (this.isStarting) [this.hasTasks, this.isStarting] = [isConnected || isOurs(config), false];
+    if (this.isStarting) [this.hasTasks, this.isStarting] = [isConnected || 'connector.class' in config, false];
     if (!isConnected || this.saturatedRate !== null) return;
     const partitions = this.hasTasks ? this.partitionsOf(RECORDS_CONNECTOR, source) : [];
     const batches = partitions
-      .filter(({ topic }) => cluster.may(MIRROR_WRITER, 'Write', topic) && (!isOurs(config) || this.hasLinkedIds(topic, source, config)))
+      .filter(({ topic }) => cluster.may(MIRROR_WRITER, 'Write', topic) && this.hasLinkedIds(topic, source, config))
       .map((one) => {
         const records = source.readable(one, nextOffsetOf(this.offsets.get(partitionName(one)), source.log(one))).slice(0, 3);
         const rejected = records.findIndex((record) => !this.accepts(one, record));
-        return { one, records: records.slice(0, Math.min(pick(4), rejected < 0 ? Infinity : rejected)), isRejected: rejected === 0 };
+        return { one, records: records.slice(0, Math.min(pick(4), rejected < 0 ? Infinity : rejected)) };
       });
-    // A rejected record fails MirrorMaker 2's own task, with all its partitions.
-    if (isOurs(config) || !batches.some(({ isRejected }) => isRejected))
-      for (const { one, records } of batches) this.copy(one, records, source.log(one), config);
+    for (const { one, records } of batches) this.copy(one, records, source.log(one), config);
     if (!isFenced && pick(4) === 0) this.checkpoint(source, pick);
   }
 
@@ -121,7 +117,7 @@ export class MirrorMaker {
     const { tombstoneMs } = entryOf(config, one.topic);
     for (const { offset, ...record } of records) {
       const stored = this.offsets.get(name);
-      this.offsets.set(name, isOurs(config) ? advance(stored, { ...record, offset }, source, tombstoneMs, now) : { offset });
+      this.offsets.set(name, advance(stored, { ...record, offset }, source, tombstoneMs, now));
       this.cluster.log(one).push({ ...record, cleanedAt: undefined });
       this.copiedIds.add(record.id);
     }
@@ -173,7 +169,6 @@ export class MirrorMaker {
       return connector;
     };
     const checked = (config: ConnectorConfig): ConnectorConfig => {
-      if (isOurs(config) && !this.cluster.hasMirrorConnector) throw failure('the connector class is unknown');
       this.hasTasks = true;
       return config;
     };

@@ -128,7 +128,6 @@ export function simulatedExecutors(operator: Operator): CoreExecutors {
     'segments-restart': allExecutors['segments-restart'],
     'segments-expire': allExecutors['segments-expire'],
     'topic-metadata': allExecutors['topic-metadata'],
-    'service-marks': on(({ service }, machine) => Promise.resolve(serviceScript.marks(machine, service))),
     'topic-create': real(allExecutors['topic-create']),
     'topic-alter': real(allExecutors['topic-alter']),
     'topic-delete': real(allExecutors['topic-delete']),

@@ -79,7 +79,6 @@ function serviceFacts(machine: Machine, component: ComponentName, base: string):
     startedAt: process === null ? null : new Date(process.startedAt + machine.clockStep).toISOString(),
     managed: false,
     bootedBy: machine.services.get(component)?.bootedBy ?? null,
-    hasOffsetSampler: process !== null && machine.services.get(component)?.hasOffsetSampler === true,
     restarts: 0,
     fingerprint: process?.fingerprint ?? null,
     failure: null,

@@ -27,7 +27,6 @@ export interface ServiceState {
   waits: boolean;
   /** The mechanism that starts it at boot. */
   bootedBy: BootMechanism | null;
-  hasOffsetSampler: boolean;
   /** The service as last started, which is what starts at boot. */
   service: ServiceDefinition | null;
 }
@@ -71,7 +70,6 @@ export class Machine {
       process: null,
       waits: false,
       bootedBy: null,
-      hasOffsetSampler: false,
       service: null,
     };
     this.services.set(component, state);
@@ -86,8 +84,7 @@ export class Machine {
   spawn(service: ServiceDefinition, startedAt: number): Process {
     const fingerprint = this.fingerprintOf(service);
     const process: Process = { pid: ++this.pids, component: service.component, service, fingerprint, startedAt, alive: true };
-    const hasOffsetSampler = this.files.has(`${service.base}/bin/${service.component}.marks`);
-    Object.assign(this.serviceOf(service.component), { process, service, waits: false, hasOffsetSampler });
+    Object.assign(this.serviceOf(service.component), { process, service, waits: false });
     return process;
   }
 

@@ -37,7 +37,6 @@ function simulated(): ServiceHost {
     fingerprint: '',
     logs: [],
     stopMs: 5000,
-    hasOffsetSampler: false,
   };
   machine.files.set(service.run, { text: '', mode: 0o755 });
   const pass = <T>(work: Promise<T>): Promise<T> => world.time.run(work, LONG);

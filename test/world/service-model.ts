@@ -42,14 +42,6 @@ export const serviceScript = {
     return 'changed';
   },
 
-  /** Starts the offset sampler for a running broker without restarting it. */
-  marks(machine: Machine, { component }: ServiceDefinition): Changed {
-    const state = machine.serviceOf(component);
-    if (state.hasOffsetSampler || machine.processOf(component) === null) return 'ok';
-    state.hasOffsetSampler = true;
-    return 'changed';
-  },
-
   /** Starts the service at boot unless it is marked as down. */
   boot(world: World, machine: Machine, service: ServiceDefinition): void {
     if (machine.serviceOf(service.component).down || machine.processOf(service.component) !== null) return;

@@ -28,7 +28,6 @@ import { setAsideExecutor } from './set-aside.js';
 import { secretExecutor } from './secret.js';
 import {
   serviceBootExecutor,
-  offsetSamplerExecutor,
   supervisorRenewalExecutor,
   serviceRestartExecutor,
   serviceStartExecutor,
@@ -49,7 +48,6 @@ export const hostActionExecutors = {
   'service-stop': serviceStopExecutor,
   'service-restart': serviceRestartExecutor,
   'service-boot': serviceBootExecutor,
-  'service-marks': offsetSamplerExecutor,
   'service-supervisor': supervisorRenewalExecutor,
   format: formatStorageExecutor,
   'set-aside': setAsideExecutor,

@@ -38,10 +38,6 @@ export const serviceBootExecutor = sequentialExecutor<'service-boot', ExecutorCo
   adjust('enlist', service, context, `enable ${service.component} at boot`),
 );
 
-export const offsetSamplerExecutor = sequentialExecutor<'service-marks', ExecutorContext>(({ service }, context) =>
-  adjust('marks', service, context, 'start the offset sampler'),
-);
-
 export const supervisorRenewalExecutor = sequentialExecutor<'service-supervisor', ExecutorContext>(({ service }, context) =>
   adjust('renew', service, context, `update the supervisor of ${service.component}`),
 );

@@ -27,7 +27,7 @@ const BLOCK_BYTES = 512;
 const NAME_BYTES = 100;
 
 /** `stored` suits jars, which gzip takes long to shrink by a tenth. `fast` is for an archive that is sent once. */
-export type Compression = 'stored' | 'fast' | 'compressed';
+type Compression = 'stored' | 'fast' | 'compressed';
 
 const CHUNK_BYTES = 1 << 20;
 const GZIP_OPTIONS = { stored: { level: 0, chunkSize: CHUNK_BYTES }, fast: { level: 1, chunkSize: CHUNK_BYTES }, compressed: {} };

@@ -46,26 +46,16 @@ export function parseHostHistory(host: HostName, components: readonly ComponentN
   const records = new ParsedScriptOutput(host, output);
   const text = (key: string): string => records.of(key)[0]?.block?.toString('utf8') ?? '';
   const [id = '', bootedAt = ''] = records.text('booted')?.split(' ') ?? [];
-  const since = records.numbered('since');
   const events = records.blocks('events');
-  const logs = records.blocks('out');
   return {
     runs: text('runs'),
     seen: text('seen'),
     boot: /^\d+$/.test(bootedAt) ? { id, at: Number(bootedAt) * 1000 } : null,
-    services: components.flatMap((component, i): readonly ServiceLifecycleEvent[] => {
-      const source = { host, component };
-      const recorded = lines(events.get(i)).flatMap((line) => parseEvent(line, { ...source, file: `run/${component}.events` }));
-      const [first] = recorded;
-      // Supervisors from older fams-ops releases write no events file: they log exits in the service log and keep only the last start time.
-      const loggedExits = lines(logs.get(i)).flatMap((line) => parseLoggedExit(line, { ...source, file: `log/${component}.out` }));
-      const started = Number(since.get(i) ?? NaN) * 1000;
-      const lastStart = Number.isNaN(started)
-        ? []
-        : [{ ...source, at: started, kind: 'started' as const, how: '', file: `run/${component}.since` }];
-      const older = [...loggedExits, ...lastStart].filter(({ at }) => first === undefined || at < first.at);
-      return [...older, ...recorded].toSorted((a, b) => a.at - b.at);
-    }),
+    services: components.flatMap((component, i) =>
+      lines(events.get(i))
+        .flatMap((line) => parseEvent(line, { host, component, file: `run/${component}.events` }))
+        .toSorted((a, b) => a.at - b.at),
+    ),
   };
 }
 
@@ -77,12 +67,4 @@ type EventSource = Pick<ServiceLifecycleEvent, 'host' | 'component' | 'file'>;
 function parseEvent(line: string, source: EventSource): readonly ServiceLifecycleEvent[] {
   const [, seconds, kind, how = ''] = /^(\d{1,12}) (started|stopped|ended|failed|finished)(?: (.*))?$/.exec(line) ?? [];
   return seconds === undefined ? [] : [{ ...source, at: Number(seconds) * 1000, kind: kind as ServiceLifecycleEvent['kind'], how }];
-}
-
-/** Parses a service log line such as `2026-12-20T09:01:00Z fams-ops: ended with status 1 after 3 s; next start in 1 s`. */
-function parseLoggedExit(line: string, source: EventSource): readonly ServiceLifecycleEvent[] {
-  const [, time = '', kind, how = ''] = /^(\S+Z) fams-ops: (ended|gave up) ([^;]*)/.exec(line) ?? [];
-  const at = Date.parse(time);
-  if (Number.isNaN(at)) return [];
-  return [{ ...source, at, kind: kind === 'ended' ? 'ended' : 'failed', how: kind === 'ended' ? how : `gave up ${how}` }];
 }

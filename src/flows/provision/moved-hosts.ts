@@ -14,7 +14,7 @@ import type { FlowOptions } from '../../run/options.js';
 /** @throws AppError if a previous address cannot be probed, because the cluster may still be running there */
 export async function withMovedHosts(
   observed: ObservationWithReadCache,
-  { limit, questions }: Pick<FlowOptions, 'limit'> & { readonly questions: Pick<FlowOptions['questions'], 'interactive'> },
+  { limit }: Pick<FlowOptions, 'limit'>,
   planRest: (observed: ObservationWithReadCache) => Promise<ProvisionDecision>,
 ): Promise<ProvisionDecision> {
   const change = await observed.reads.read(addressChangeSource);
@@ -30,9 +30,10 @@ export async function withMovedHosts(
   const writesMetadataLog = stages.some(({ actions }) => actions.some(({ kind }) => kind === 'voter-endpoints'));
   return {
     ...rest,
-    ...(writesMetadataLog && { warnings: [...(rest.warnings ?? []), metadataLogWarning(observed)] }),
-    // Scripts of earlier releases pass only --allow quorum.
-    ...(writesMetadataLog && questions.interactive && { confirmation: `${rest.confirmation ?? ''} Write to the metadata log?`.trim() }),
+    ...(writesMetadataLog && {
+      warnings: [...(rest.warnings ?? []), metadataLogWarning(observed)],
+      confirmation: `${rest.confirmation ?? ''} Write to the metadata log?`.trim(),
+    }),
     stages: inProvisionOrder([...placeStages('new-addresses', stages), ...rest.stages]),
     refusals: firstNonEmptyRefusals(refusals, rest.refusals),
   };

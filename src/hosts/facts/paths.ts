@@ -55,7 +55,7 @@ export function parseSecretFileFacts(
     const status = statOf(path);
     if (kind !== 'absent' && kind !== 'there') return records.fail(`no entry for ${path}`);
     if (kind === 'absent' || status === null) return { kind: 'absent' };
-    return { kind, mode: status.mode, owner: status.owner, sha256: checksums.get(path) ?? null };
+    return { kind, mode: status.mode, owner: status.owner, sha256: checksums.get(path) ?? null, bytes: status.size };
   });
 }
 

@@ -20,7 +20,6 @@ export function parseServiceFacts(
   const managed = records.numbered('managed');
   const down = records.numbered('down');
   const finished = records.numbered('finished');
-  const withSampler = records.numbered('marks');
   const bootedBy = records.numbered('booted-by');
   const runtimes = parseRuntimes(records);
   const removedJavas = records.numbered('removed-java');
@@ -46,7 +45,6 @@ export function parseServiceFacts(
         startedAt: sinceSeconds === null ? null : new Date(sinceSeconds * 1000).toISOString(),
         managed: managed.has(i),
         bootedBy: BOOTED_BY.find((way) => way === bootedBy.get(i)) ?? null,
-        hasOffsetSampler: withSampler.has(i),
         restarts: numberOrNull(restarts) ?? 0,
         fingerprint: /^[0-9a-f]{64}$/.test(fingerprint ?? '') ? (fingerprint ?? null) : null,
         ...failureOf(i),

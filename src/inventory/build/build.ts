@@ -17,7 +17,7 @@ import { parseBytes } from '../../util/units.js';
 import { parseSha256, parseSha512 } from '../schema/fields.js';
 import { INVENTORY_DEFAULTS } from './defaults.js';
 import { expandTilde, isArchivePath, resolveLocalPath } from './local-path.js';
-import { assignRoles, type DefaultRoleScope } from './roles.js';
+import { assignRoles } from './roles.js';
 import { buildStreamingSettings } from './streaming.js';
 import { buildTopicList } from './topics.js';
 import {
@@ -48,16 +48,10 @@ interface BuildContext extends ClusterModelOptions {
   readonly file: string;
 }
 
-export function clusterFromInventory(
-  inventory: Inventory,
-  source: InventorySource,
-  file: string,
-  options: ClusterModelOptions,
-  defaults: DefaultRoleScope = 'all',
-): Cluster {
+export function clusterFromInventory(inventory: Inventory, source: InventorySource, file: string, options: ClusterModelOptions): Cluster {
   const context = { ...options, inventory, source, file };
   const withoutJobs = needsSparkCluster(inventory) ? 'spark' : 'storage';
-  const roles = assignRoles(inventory.hosts, options.specs, inventory.streaming === false ? withoutJobs : defaults);
+  const roles = assignRoles(inventory.hosts, options.specs, inventory.streaming === false ? withoutJobs : 'all');
   const hosts = inventory.hosts.map((entry, i) => buildHost(normalizeHostEntry(entry), i, roles[i] ?? [], context));
   const streaming = buildStreamingSettings(typeof inventory.streaming === 'boolean' ? undefined : inventory.streaming);
   const software = buildSoftware(inventory, file, options.home);

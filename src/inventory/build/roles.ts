@@ -6,7 +6,7 @@ import { normalizeHostEntry } from '../text/accessors.js';
 import { isExampleJob } from '../../model/queries/jobs.js';
 
 /** Which roles a host without `roles` can get: `all`, `storage` (brokers and the metadata quorum), or those and `spark` without its jobs. */
-export type DefaultRoleScope = 'all' | 'storage' | 'spark';
+type DefaultRoleScope = 'all' | 'storage' | 'spark';
 
 /** Returns the components of each host, in start order. */
 export function assignRoles(

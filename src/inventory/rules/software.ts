@@ -1,17 +1,12 @@
 import { OFFICIAL_CHECKSUMS, officialChecksumOf } from '../../model/official-archives.js';
 import type { InventoryRuleContext } from './context.js';
 
-/** fams-ops 0.4.0 accepted an HTTPS URL without a checksum, so that is only a warning for the releases that it supported. */
-const isChecksumOptional = (key: 'kafka' | 'spark', version: string): boolean => key === 'spark' || /^(?:0\.8\..*|4\.4\.0)$/.test(version);
-
 export function checkUrlsHaveChecksum({ cluster, problems }: InventoryRuleContext): void {
   for (const key of ['kafka', 'spark'] as const) {
-    const { version, bundle, sha256, sha512 } = cluster.software[key];
+    const { bundle, sha256, sha512 } = cluster.software[key];
     if (!/^https?:/i.test(bundle) || (sha256 ?? sha512 ?? officialChecksumOf(OFFICIAL_CHECKSUMS[key], bundle)) !== null) continue;
     const hint = `Set ${key}.sha512 to the checksum that Apache publishes for this archive, or set ${key}.sha256.`;
-    if (/^http:/i.test(bundle))
-      problems.error([key, 'bundle'], 'is downloaded over plain HTTP without a checksum, so it could be tampered with in transit', hint);
-    else problems[isChecksumOptional(key, version) ? 'warning' : 'error']([key, 'bundle'], 'is downloaded without a checksum', hint);
+    problems.error([key, 'bundle'], 'is downloaded without a checksum', hint);
   }
 }
 

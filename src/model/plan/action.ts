@@ -77,8 +77,6 @@ interface CoreActionFields {
   readonly exec: HostMaintenance;
   /** Enables start at boot, without restarting the service. */
   readonly 'service-boot': { readonly service: ServiceDefinition };
-  /** Starts the offset sampler, without restarting the service. */
-  readonly 'service-marks': { readonly service: ServiceDefinition };
   /** Replaces a supervisor from an earlier release, without restarting the service. */
   readonly 'service-supervisor': { readonly service: ServiceDefinition };
   readonly 'topic-create': { readonly topic: Topic };

@@ -25,7 +25,6 @@ const EFFECTS: EffectsByKind = {
   'password-history': HARMLESS,
   'scram-placeholders': HARMLESS,
   'service-boot': HARMLESS,
-  'service-marks': HARMLESS,
   'service-supervisor': HARMLESS,
   'catch-up': HARMLESS,
   elect: HARMLESS,

@@ -1,7 +1,7 @@
 // The stages that precede those of any command.
 import { usersAndAclsSource } from '../../kafka/live.js';
 import type { Stage } from '../../model/plan/action.js';
-import { placeholderStages, startsOrStopsNodes } from '../../plan/scram-placeholders.js';
+import { placeholderStages, startsOrStopsNodes } from '../../plan/migrations/scram-placeholders.js';
 import { unthrottleStages } from '../../plan/throttle.js';
 import type { ObservationWithReadCache } from '../observe.js';
 

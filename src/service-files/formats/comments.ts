@@ -1,25 +1,13 @@
-// Strips comments and message texts from a service's files, so that rewording them restarts nothing. Ambiguous text is kept.
+// Strips comments from a service's files, so that rewording them restarts nothing. Ambiguous text is kept.
 
 /** The one kind of comment that counts: it stands for a certificate, whose file is secret and so cannot be watched. */
 const CERTIFICATE_COMMENT = /^#.* (from \S+ until \S+, signed by .+)$/;
 
-/** Messages in start scripts, as releases up to 0.5.0 worded them and as they are now. */
-const REWORDED_MESSAGES: readonly (readonly [before: string, now: string])[] = [
-  [
-    '%s has no record (fams-ops.json) of %s: is its disk mounted? Nothing was started.',
-    '%s lacks the identity file (fams-ops.json) of %s: is the right disk mounted?',
-  ],
-  ['it asks ZooKeeper whether its last session has ended', 'checking whether its previous ZooKeeper session has expired'],
-  ['it waits for ZooKeeper, which does not answer', 'waiting for ZooKeeper, which is not responding'],
-  [
-    'it waits until ZooKeeper has ended its last session: it was not stopped cleanly, or could not say so to ZooKeeper',
-    'waiting for its previous ZooKeeper session to expire, because it was not closed cleanly',
-  ],
-  [
-    'the last start did not load the logs in %s to the end: they are checked now',
-    'the previous start did not finish loading the logs in %s, so they are recovered now',
-  ],
-];
+/** A message as the quorum members of releases up to 0.5.0 were started with it, and as it is now. Nothing else would restart them. */
+const REWORDED_MESSAGE = [
+  '%s has no record (fams-ops.json) of %s: is its disk mounted? Nothing was started.',
+  '%s lacks the identity file (fams-ops.json) of %s: is the right disk mounted?',
+] as const;
 
 /** A file of an unknown type is returned unchanged. */
 export function withoutComments(path: string, text: string): string {
@@ -44,5 +32,5 @@ const SHELL_TOKEN = /<<(\w+).*\n[^]*?^\1$|'[^']*'|"(?:\\[^]|[^"\\])*"|\\\n[ \t]*
 
 function scriptWithoutComments(text: string): string {
   const code = text.replace(SHELL_TOKEN, (token: string, _: unknown, comment: unknown) => (comment === undefined ? token : ''));
-  return REWORDED_MESSAGES.reduce((script, [before, now]) => script.replace(before, now), code);
+  return code.replace(...REWORDED_MESSAGE);
 }

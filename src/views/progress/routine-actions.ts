@@ -17,7 +17,6 @@ const LABELS: Readonly<Partial<Record<ActionKind, string>>> = {
   'disk-reserve': 'disk reserves',
   'service-start': 'started services',
   'service-boot': 'services enabled at boot',
-  'service-marks': 'offset samplers',
   'service-supervisor': 'supervisors',
   'topic-create': 'new topics',
   'user-rights': 'ACL sets of new users',

@@ -123,7 +123,7 @@ export const SAMPLE_JOB: Scenario = {
       streaming: { producer: { every: '200ms', messages: [20, 40] }, calculator: { top: 200, interval: '2s', cores: 1 } },
     },
   }),
-  tests: ({ fams, stream }, upgrade) => {
+  tests: ({ fams, generation, stream }, upgrade) => {
     beforeAll(() => upgrade.deploy().then(() => upgrade.writeRecords()), DEPLOY_MS);
 
     it('provision restarts only what the table lists, and keeps all records', async () => {
@@ -131,9 +131,12 @@ export const SAMPLE_JOB: Scenario = {
       await upgrade.expectRecords();
     });
 
-    it('launch restarts the calculator, which keeps its totals', async () => {
+    it('launch restarts the calculator, which keeps its totals, and Spark 4 needs a new secret once', async () => {
       const { epoch } = await stream.newest();
-      await fams.succeedDespite(LATE_BATCHES, 'launch');
+      const flags = generation === KAFKA_4 ? ['--new-secret'] : [];
+      if (generation === KAFKA_4) expect((await fams.fail(5, 'DATA_REFUSED', 'launch')).todo.join()).toContain('launch --new-secret');
+      await fams.succeedDespite(LATE_BATCHES, 'launch', ...flags);
+      await fams.succeed('launch', '--plan');
       await fams.succeed('launch', '--stop', 'producer');
       expect(await upgrade.expectTotals()).toBeGreaterThan(epoch);
     });

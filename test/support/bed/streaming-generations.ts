@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execPath } from 'node:process';
 import { gzipSync } from 'node:zlib';
+import { resetSnapshotOf } from '../../../src/features/streaming/hot-list/snapshot-text.js';
 import type { Bed } from './bed.js';
 import type { Faults } from '../faults/faults.js';
 import type { TestInventory } from './inventory.js';
@@ -44,7 +45,7 @@ export interface StreamingGeneration {
   readonly producer: string;
   /** The host of the quorum leader. */
   readonly leader: (scene: CommitContext, hosts: readonly number[]) => Promise<number>;
-  /** Resets the totals of a stopped calculator. */
+  /** Discards the totals of a stopped calculator, and also their day, which `hot reset` keeps. */
   readonly beginAnew: (scene: CommitContext) => Promise<unknown>;
   /** Another calculator commits. */
   readonly takenOver: CommitFault;
@@ -102,7 +103,7 @@ const KAFKA_0_8: StreamingGeneration = {
     if (leader === undefined) throw new Error(modes.map(({ stdout, stderr }) => stdout + stderr).join('\n'));
     return leader;
   },
-  beginAnew: ({ faults }) => faults.zookeeper(HOST, 'create', `${ROOT}/begin-anew`, 'yes'),
+  beginAnew: (scene) => setCommit(scene, '-1'),
   takenOver: {
     inject: (scene) => setCommit(scene, 'epoch'),
     says: /another calculator took over: the committed epoch is \d+, but this calculator has epoch \d+\n.*ended with status 3/,
@@ -161,7 +162,13 @@ export const KAFKA_4: StreamingGeneration = {
     if (leader === undefined) throw new Error(status);
     return leader;
   },
-  beginAnew: ({ stream }) => stream.kcat.produce(SNAPSHOTS, ['begin-anew']),
+  beginAnew: async ({ bed, stream }) => {
+    const { epoch, offsets } = await stream.newest();
+    const bounds = Object.entries(offsets).map(([partition, { next }]) => ({ partition: Number(partition), first: 0, end: next }));
+    const file = join(bed.home, 'empty');
+    await writeFile(file, resetSnapshotOf({ snapshot: null, epoch, bounds, mode: 'recount', now: Date.now() }));
+    await stream.kcat.produceFile(SNAPSHOTS, `${epoch} reset`, file);
+  },
   takenOver: {
     inject: ({ stream }) => stream.kcat.produce(SNAPSHOTS, ['from a stranger'], 'none', 'fams-ops-fams-calculator'),
     says: /another calculator took over: this calculator's producer was fenced\n.*ended with status 3/,

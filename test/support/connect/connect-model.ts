@@ -124,7 +124,6 @@ export class ConnectModel {
 
   readonly admin: ConnectAdmin = {
     saturatedBytesPerSecond: () => Promise.resolve(null),
-    hasClass: () => Promise.resolve(true),
     connectors: () =>
       Promise.resolve(
         [...this.connectors].map(([name, { config, state, taskConfig }]) => {

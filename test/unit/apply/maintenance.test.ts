@@ -46,7 +46,6 @@ async function twoHosts() {
       fingerprint: '',
       logs: [],
       stopMs: 60_000,
-      hasOffsetSampler: false,
     } as const;
     const action: ActionOfKind<'exec'> = {
       ...{ id: 'exec', kind: 'exec', host, component: 'kafka', summary: 'run sh', risks: [] },

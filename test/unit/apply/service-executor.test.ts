@@ -31,7 +31,6 @@ function setUp(script: string): { it: TestService; service: ServiceDefinition; c
     fingerprint: '',
     logs: [],
     stopMs: 2000,
-    hasOffsetSampler: false,
   };
   return { it, service, context: { session: it.host.session(), base: it.base, bundles: {} } };
 }

@@ -1,7 +1,6 @@
 // How connectors are judged by what Connect, the workers' extension and the consumer groups report.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { activitySchema } from '../../../src/features/connect/live/responses.js';
 import { patternOfAllFamilies } from '../../../src/features/connect/model/plugins/registry.js';
 import type { ConnectState, DeployedConnector, TaskActivity } from '../../../src/features/connect/model/admin.js';
 import type { ConsumerGroup } from '../../../src/model/observed.js';
@@ -18,7 +17,7 @@ const TRACE = [
 ].join('\n');
 
 const RUNNING = { state: 'RUNNING', worker: 'a.test:8083', trace: null };
-const REPORT_OF_0_6 = {
+const IDLE: TaskActivity = {
   connector: 'db',
   task: 0,
   records: 0,
@@ -28,11 +27,20 @@ const REPORT_OF_0_6 = {
   retrying: null,
   sending: null,
   lagByMinute: [],
+  committed: 0,
+  runningMs: 3_600_000,
+  starting: false,
+  warning: null,
+  readAgeMs: null,
+  offsetAgeMs: null,
+  uncommitted: [],
+  committedBeforeFailure: 0,
+  repeats: 0,
+  heldBack: null,
+  rejectedInARow: 0,
+  rejection: null,
+  rejected: null,
 };
-
-const [OLD_WORKER] = activitySchema.parse([REPORT_OF_0_6]);
-if (OLD_WORKER === undefined) throw new Error('the report was not parsed');
-const IDLE: TaskActivity = { ...OLD_WORKER, committed: 0, runningMs: 3_600_000 };
 
 const POSTGRES = { 'connector.class': 'PostgresConnector', 'slot.name': 'orders' };
 const HEARTBEATS = { ...POSTGRES, 'heartbeat.interval.ms': '10000' };
@@ -107,7 +115,6 @@ describe('a connector that Connect reports as running', () => {
       { config: POSTGRES, activity: { starting: true, warning: "Cannot obtain valid replication slot 'orders'" } },
       /^warn: .*starting for 3600 s: Cannot.*\n.*pg_drop_replication_slot\('orders'\).*connectors reset db/,
     ],
-    ['runs on a worker of 0.6.0', { activity: { ...OLD_WORKER, failureAgesMs: [20_000, 8000], records: 1 } }, /^ok/],
     ['has stopped its heartbeats', { config: HEARTBEATS, activity: { idleMs: 70_000 } }, /^warn: .*no record or heartbeat for 70 s/],
     ['has heartbeats and an idle database', { config: HEARTBEATS, activity: { idleMs: 9000, offsetAgeMs: 9e6 } }, /^ok/],
     [

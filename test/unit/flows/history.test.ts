@@ -222,13 +222,9 @@ describe('a host', () => {
   const block = (key: string, text: string): string => `:${delimiter} ${key}\n${text}\n${delimiter}`;
   const scriptOutput = (...records: readonly string[]): string => ['fams-facts 1', ...records, 'end', ''].join('\n');
 
-  it("with an older release's supervisor reports the exits and the last start", () => {
-    const out = '2026-12-20T09:10:00Z fams-ops: ended with status 137 (signal KILL) after 300 s; next start in 1 s';
-    const { services, boot } = parseHostHistory(
-      'h1',
-      ['kafka'],
-      scriptOutput('booted b-1 1798000000', `since 0 ${ms(11) / 1000}`, block('out 0', out)),
-    );
+  it('reports its boot, and the exits and starts of its services', () => {
+    const events = `${ms(10) / 1000} ended with status 137 (signal KILL) after 300 s\n${ms(11) / 1000} started`;
+    const { services, boot } = parseHostHistory('h1', ['kafka'], scriptOutput('booted b-1 1798000000', block('events 0', events)));
     expect(services.map(({ at, kind, how }) => [at, kind, how])).toEqual([
       [ms(10), 'ended', 'with status 137 (signal KILL) after 300 s'],
       [ms(11), 'started', ''],

@@ -246,18 +246,3 @@ describe('the comparison under the write block', () => {
     expect(result).toMatchObject({ code: 'DATA_REFUSED' });
   });
 });
-
-describe('a pair of 0.6.0', () => {
-  it('fails over with its old workers, and keeps its copies when they are replaced', async () => {
-    const world = new World(1);
-    world.east.hasMirrorConnector = world.west.hasMirrorConnector = false;
-    await succeed(world.provision(world.west));
-    world.advance(100);
-    await succeed(world.failover(world.west));
-    const topic = world.east.topics.get('orders');
-    world.east.hasMirrorConnector = world.west.hasMirrorConnector = true;
-    await succeed(world.provision(world.east));
-    expect(world.east.topics.get('orders')).toBe(topic);
-    world.assertNothingLost(world.west);
-  });
-});

@@ -4,6 +4,7 @@ import { specs } from '../../support/fixtures/specs.js';
 import type { HostFacts, SecretFileFacts } from '../../../src/model/facts.js';
 import type { ResolvedCluster } from '../../../src/model/resolved.js';
 import { filterComponents, componentTierFilter } from '../../../src/plan/component-filter.js';
+import { unprefixedSecretRefusals } from '../../../src/plan/migrations/spark-secret.js';
 import { planLaunch } from '../../../src/plan/plan.js';
 import { resolveCluster } from '../../../src/plan/resolve/resolve.js';
 import { deployedSecretHash, exposedSecretRefusals } from '../../../src/plan/secret.js';
@@ -97,4 +98,16 @@ describe('the cluster secret', () => {
     ]);
     expect(exposedSecretRefusals(launched(OLD), factsWith(OLD))).toEqual([]);
   });
+});
+
+it.each([
+  ['4.3.0', 65, OLD, 1],
+  ['4.3.0', 65, NEW, 0],
+  ['4.3.0', 68, OLD, 0],
+  ['1.3.1', 65, OLD, 0],
+])('launch keeps a secret without a prefix only on Spark 1.3 (%s, %i bytes, %#)', (version, bytes, wanted, count) => {
+  const software = { ...cluster.software, spark: { ...cluster.software.spark, version } };
+  const facts = factsWith(OLD, ...HOSTS.map(() => secretFile(OLD, { bytes })));
+  const refusals = unprefixedSecretRefusals({ ...launched(wanted), cluster: { ...cluster, software } }, facts);
+  expect(refusals.map(({ todo }) => todo.join())).toEqual(Array(count).fill(expect.stringContaining('launch --new-secret')));
 });

@@ -28,11 +28,6 @@ it('replaces an old supervisor, unless the service restarts anyway', () => {
   expect(kindsOf(planProvision(ONE, outdated, NO_METADATA).stages)).toEqual(['service-restart']);
 });
 
-it('leaves the start of the offset sampler to the new supervisor', () => {
-  const facts = factsWith({ hasOldSupervisor: true, hasOffsetSampler: false });
-  expect(kindsOf(planProvision(ONE, facts, NO_METADATA).stages)).toEqual(['service-supervisor']);
-});
-
 it('starts or stops a service that keeps failing, but never waits for it', () => {
   const facts = factsWith(RETRYING);
   expect(kindsOf(planProvision(ONE, facts, NO_METADATA).stages)).toEqual(['service-start']);

@@ -153,7 +153,6 @@ describe.each(SHELLS)('a broker under %s', (shell) => {
       fingerprint: '',
       logs: [],
       stopMs: 5000,
-      hasOffsetSampler: false,
     };
     const risks = [{ name: 'data-loss', detail: '', lasting: true }] as const;
     const action = { ...actionHead('h', 'kafka', 'service-start'), summary: '', service, risks };

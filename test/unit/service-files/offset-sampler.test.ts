@@ -110,26 +110,16 @@ describe.concurrent.each(SHELLS)('%s', (shell) => {
     },
   );
 
-  test(
-    'the sampler stops with the service, and can be added to a running service without a restart',
-    { timeout: LONG },
-    async ({ onTestFinished }) => {
-      const broker = new Broker(shell);
-      onTestFinished(() => broker.remove());
-      const { service } = broker;
-      expect((await service.call('marks')).stdout).toBe('changed no\n');
-      await service.call('start');
-      await waitUntil('the sampler', LONG, () => Promise.resolve(broker.marks !== undefined || 'none'));
-      const first = broker.marks;
-      expect((await service.call('marks')).stdout).toBe('changed no\n');
-      await terminate(first, 'SIGKILL');
-      expect((await service.call('marks')).stdout).toBe('changed yes\n');
-      const second = broker.marks;
-      expect(second).toBeGreaterThan(0);
-      const process = service.pid('child');
-      expect((await service.call('stop', '20')).code).toBe(0);
-      expect([first, second, process].map((pid) => isAlive(pid ?? 0))).toEqual([false, false, false]);
-      expect(service.has('marks.pid')).toBe(false);
-    },
-  );
+  test('the sampler starts and stops with the service', { timeout: LONG }, async ({ onTestFinished }) => {
+    const broker = new Broker(shell);
+    onTestFinished(() => broker.remove());
+    const { service } = broker;
+    await service.call('start');
+    await waitUntil('the sampler', LONG, () => Promise.resolve(broker.marks !== undefined || 'none'));
+    const sampler = broker.marks;
+    const process = service.pid('child');
+    expect((await service.call('stop', '20')).code).toBe(0);
+    expect([sampler, process].map((pid) => isAlive(pid ?? 0))).toEqual([false, false]);
+    expect(service.has('marks.pid')).toBe(false);
+  });
 });

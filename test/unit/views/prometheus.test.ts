@@ -44,7 +44,6 @@ describe('Prometheus output', () => {
     expect(values(text, 'kafka_topic_partition_under_replicated_partition')['user-behavior-topic 1']).toBe(1);
     expect(values(text, 'kafka_topic_partition_leader_is_preferred')['user-behavior-topic 1']).toBe(1);
     const healthy = prometheusText(healthyOutcome(), '1');
-    expect(values(healthy, 'kafka_consumergroupzookeeper_lag_zookeeper')).toEqual({ 'hot user-behavior-topic 0': 10 });
     expect(values(healthy, 'kafka_topic_partition_oldest_offset')).toEqual({ 'user-behavior-topic 0': 10 });
   });
 

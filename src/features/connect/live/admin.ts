@@ -115,14 +115,6 @@ function senderFor(workers: readonly Sender[], signal: AbortSignal): (request: R
     );
 }
 
-async function allWorkersHave(connectorClass: string, workers: readonly Sender[]): Promise<boolean> {
-  const path = `/connector-plugins/${encodeURIComponent(connectorClass)}/config`;
-  const results = await Promise.allSettled(workers.map(async (one) => (await requireHealthy(one)).send({ method: 'GET', path }, READ_MS)));
-  const responses = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
-  if (responses.length === 0) throw requestError('No Connect worker responds');
-  return responses.every(({ status }) => status === 200);
-}
-
 const readActivity = async (worker: Sender): Promise<readonly TaskActivity[]> =>
   parsed(activitySchema, await worker.send({ method: 'GET', path: '/fams-ops/tasks' }, READ_MS), 'read the progress of the tasks');
 
@@ -178,7 +170,7 @@ export function connectRestApi(
   signal: AbortSignal,
 ): Omit<ConnectAdmin, keyof ReturnType<typeof connectorFileAccess>> {
   const send = senderFor(workers, signal);
-  /** Lets a connector start again that has crashed a worker. A worker that does not respond, or runs fams-ops 0.6.0, holds none back. */
+  /** Lets a connector start again that has crashed a worker. A worker that does not respond holds none back. */
   const release = (name: string): Promise<unknown> =>
     Promise.allSettled(
       workers.map((worker) => worker.send({ method: 'POST', path: `/fams-ops/tasks/${encodeURIComponent(name)}/release` }, READ_MS)),
@@ -210,7 +202,6 @@ export function connectRestApi(
       if (response.status === 400) return { errors: [{ key: null, message: errorMessageIn(response.text) }], knownKeys: [] };
       return parsed(validationSchema, response, `validate the config of connector ${config['name'] ?? ''}`);
     },
-    hasClass: (connectorClass) => allWorkersHave(connectorClass, workers),
     saturatedBytesPerSecond: (name) => saturatedRateOf(name, workers),
     create: (name, config) =>
       change(`create connector ${name}`, { method: 'POST', path: '/connectors', body: { name, config, initial_state: 'STOPPED' } }),

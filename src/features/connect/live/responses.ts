@@ -74,32 +74,29 @@ export const activitySchema: z.ZodType<readonly TaskActivity[]> = z.array(
     retrying: z.object({ errors: z.number(), ageMs: z.number(), trace: z.string() }).nullable(),
     sending: z.object({ topic: z.string(), waitedMs: z.number() }).nullable(),
     lagByMinute: z.array(z.number()),
-    // A worker of fams-ops 0.6.0 reports none of these.
-    committed: z.number().nullable().default(null),
-    runningMs: z.number().nullable().default(null),
-    starting: z.boolean().default(false),
-    warning: z.string().nullable().default(null),
-    readAgeMs: z.number().nullable().default(null),
-    offsetAgeMs: z.number().nullable().default(null),
+    committed: z.number(),
+    runningMs: z.number(),
+    starting: z.boolean(),
+    warning: z.string().nullable(),
+    readAgeMs: z.number().nullable(),
+    offsetAgeMs: z.number().nullable(),
     saturatedBytesPerSecond: z.number().nullable().exactOptional(),
-    uncommitted: z
-      .array(
-        z.object({
-          topic: z.string(),
-          partition: z.number(),
-          offset: z.number(),
-          end: z.number().default(0),
-          isSkipped: z.boolean().default(false),
-          ageMs: z.number(),
-          rereads: z.number(),
-        }),
-      )
-      .default([]),
-    committedBeforeFailure: z.number().default(0),
-    repeats: z.number().default(0),
-    heldBack: z.enum(['repeats', 'crashes', 'suspect']).nullable().default(null),
-    rejectedInARow: z.number().default(0),
-    rejection: z.string().nullable().default(null),
+    uncommitted: z.array(
+      z.object({
+        topic: z.string(),
+        partition: z.number(),
+        offset: z.number(),
+        end: z.number().default(0),
+        isSkipped: z.boolean().default(false),
+        ageMs: z.number(),
+        rereads: z.number(),
+      }),
+    ),
+    committedBeforeFailure: z.number(),
+    repeats: z.number(),
+    heldBack: z.enum(['repeats', 'crashes', 'suspect']).nullable(),
+    rejectedInARow: z.number(),
+    rejection: z.string().nullable(),
     rejected: z
       .object({ dropped: z.number(), deadLettered: z.number(), deleted: z.number().default(0), droppedAgeMs: z.number() })
       .nullable()

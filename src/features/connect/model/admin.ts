@@ -44,10 +44,10 @@ export interface TaskActivity {
   readonly sending: { readonly topic: string; readonly waitedMs: number } | null;
   /** A sink task's lowest consumer lag in each of the last minutes, oldest first. */
   readonly lagByMinute: readonly number[];
-  /** Records committed since the task started. Null from a worker of fams-ops 0.6.0, for which the fields below are empty. */
-  readonly committed: number | null;
+  /** Records committed since the task started. */
+  readonly committed: number;
   /** Time since the task started. */
-  readonly runningMs: number | null;
+  readonly runningMs: number;
   /** Whether the plugin has not yet returned from its start. */
   readonly starting: boolean;
   /** The last warning that the task has logged since it started. */
@@ -56,7 +56,7 @@ export interface TaskActivity {
   readonly readAgeMs: number | null;
   /** Time since a source task last changed an offset; null if it has written none. */
   readonly offsetAgeMs: number | null;
-  /** The rate at which a task of the mirror receives, while it mostly waits for the network. Absent before fams-ops 0.8.0. */
+  /** The rate at which a task of the mirror receives, while it mostly waits for the network. */
   readonly saturatedBytesPerSecond?: number | null;
   /** The partitions in which a sink task has read beyond its last commit. */
   readonly uncommitted: readonly UncommittedRecords[];
@@ -136,8 +136,6 @@ export interface ConnectAdmin {
   config(name: string): Promise<ConnectorConfig | null>;
   /** Lets the plugin check the config. Many log in to their database for that. */
   validate(config: ConnectorConfig): Promise<ConfigValidation>;
-  /** Whether every worker that responds has this connector class. */
-  hasClass(connectorClass: string): Promise<boolean>;
   /** The sum over the tasks on the workers that respond; null if the network limits none of them. */
   saturatedBytesPerSecond(name: string): Promise<number | null>;
   /** Creates the connector in the stopped state. */

@@ -66,7 +66,7 @@ export function formatConnectorDetails(connector: ConnectorDetails): string {
     [
       `Connector ${escapeInvisibleChars(name)}: ${type}, ${state}${lag === null ? '' : `, consumer lag ${lag}`}`,
       `Plugin: ${config['connector.class'] ?? '-'}${version === null ? '' : `, version ${version}`}`,
-      ...((dropped ?? 0) + (deadLettered ?? 0) === 0 ? [] : [`Records skipped: ${dropped ?? 0}; dead-lettered: ${deadLettered ?? 0}`]),
+      ...(dropped + deadLettered === 0 ? [] : [`Records skipped: ${dropped}; dead-lettered: ${deadLettered}`]),
       `${statusText(connector)}: ${message}`,
       ...(fix === '' ? [] : [`  ${fix}`]),
     ].join('\n'),

@@ -30,8 +30,8 @@ export function toConnectorsView(connectors: readonly ConnectorSummary[]): Conne
       running: tasks.filter(({ state }) => state === 'running').length,
       ...(counts.length > 0 && { records: sum(counts) }),
       ...(lag !== null && { lag }),
-      ...(dropped !== null && { dropped }),
-      ...(deadLettered !== null && { deadLettered }),
+      dropped,
+      deadLettered,
       workers: [...new Set(tasks.flatMap(({ worker }) => worker ?? []))].map(sanitizeDisplayName),
     };
     return [sanitizeDisplayName(name), row] as const;

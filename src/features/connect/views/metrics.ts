@@ -12,7 +12,7 @@ export function connectMetricFamilies(outcome: VerifyOutcome): readonly MetricFa
     name,
     type: 'gauge',
     help,
-    samples: connectors.flatMap(({ name: connector, [key]: value }) => (value === null ? [] : [{ labels: { connector }, value }])),
+    samples: connectors.map(({ name: connector, [key]: value }) => ({ labels: { connector }, value })),
   });
   return [
     gauge('fams_ops_connector_skipped_records', 'Records that reached neither their destination nor a dead letter topic.', 'dropped'),

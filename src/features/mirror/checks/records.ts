@@ -1,9 +1,9 @@
 // mirror.records: both clusters hold the same records, up to the mirror's position.
 import { formatList } from '../../../util/text.js';
-import { check, conditional, crit, ok, ops, reads, remedy, restarts, warn } from '../../../model/checks/check.js';
+import { check, conditional, crit, ok, ops, reads, remedy, warn } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
-import type { MirrorFlow, MirrorStatus } from './status.js';
-import { COMMON, judgeFault, judgeFlow, NOT_RUNNING, notComparedInTime, standbyFileOf } from './source.js';
+import type { MirrorFlow } from './status.js';
+import { COMMON, judgeFault, judgeFlow, NOT_RUNNING, notComparedInTime } from './source.js';
 
 type Comparison = NonNullable<MirrorFlow['comparisons']>[number];
 
@@ -34,15 +34,11 @@ function judgeTopic({ name, isWhole, difference, doubts, fix }: Comparison, shor
   );
 }
 
-function judgeRecords({ comparisons, shortfalls, hasMirrorConnector, faults, late }: MirrorFlow, status: MirrorStatus): readonly Finding[] {
-  const outdated = "the standby's workers are those of fams-ops 0.6.0, which do not notice a truncated primary or missed tombstones";
+function judgeRecords({ comparisons, shortfalls, faults, late }: MirrorFlow): readonly Finding[] {
   return [
     ...(comparisons?.map((one) => judgeTopic(one, shortfalls.find(({ name }) => name === one.name)?.text)) ?? NOT_RUNNING),
     ...faults.records.map(judgeFault),
     ...late.topics.map((name) => notComparedInTime(`topic ${name}`)),
-    ...(hasMirrorConnector
-      ? []
-      : [warn('workers', null, outdated, remedy`Run ${restarts('fams-ops provision -i', standbyFileOf(status))}.`)]),
   ];
 }
 

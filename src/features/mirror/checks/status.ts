@@ -79,8 +79,6 @@ export interface MirrorFlow {
   readonly newStateTopics: readonly StateTopic[];
   readonly orphans: readonly OrphanedTopic[];
   readonly shortfalls: ReturnType<typeof shortfallsOf>;
-  /** False if the standby's workers are those of 0.6.0. */
-  readonly hasMirrorConnector: boolean;
   /** On the primary. */
   readonly fetchQuota: MemberState['fetchQuota'];
   /** Null if the mirror's offsets cannot be read. So are `comparisons` and `groups`. */
@@ -176,7 +174,6 @@ async function readFlow(pair: Planned, reader: PartialReader, request: StatusReq
     fetchQuota: primary.fetchQuota,
     orphans: await reader.withoutUnreadable(() => readOrphans(pair, reader)),
     shortfalls: shortfallsOf(topics.mirrored, standby),
-    hasMirrorConnector: standby.hasMirrorConnector || standby.connectors === null,
     deletedGroups: pair.hasOffsets ? await readDeletedGroups(pair, groups, linked) : [],
     uncopiedGroups: groups.uncopied,
     access: missingAccess(primary, standby, names, groupNames),

@@ -143,12 +143,12 @@ function headerConfig(topics: readonly MirrorTopic[]): ConnectorConfig {
 export const headerMarkOf = (topic: string): Pick<MirrorLink, 'dropsOffsetHeaders'> =>
   isQuixChangelog(topic) ? { dropsOffsetHeaders: true } : {};
 
-function recordsConfig(topics: readonly MirrorTopic[], { workers, hasMirrorConnector, topics: copies }: MemberState): ConnectorConfig {
+function recordsConfig(topics: readonly MirrorTopic[], { workers, topics: copies }: MemberState): ConnectorConfig {
   const limits = topics.map(maxMessageBytesOf);
   const requestBytes = Math.max(...topics.map(maxRecordBytesOf));
   return {
     name: RECORDS_CONNECTOR,
-    'connector.class': hasMirrorConnector ? MIRROR_CONNECTOR_CLASS : `${PACKAGE}.mirror.MirrorSourceConnector`,
+    'connector.class': MIRROR_CONNECTOR_CLASS,
     'tasks.max': String(workers),
     'exactly.once.support': 'required',
     'producer.override.compression.type': 'lz4',

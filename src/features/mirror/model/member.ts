@@ -151,8 +151,6 @@ export interface MemberState {
   readonly problems: readonly string[];
   /** Null if no worker responds. */
   readonly connectors: readonly DeployedConnector[] | null;
-  /** False for the workers of 0.6.0, which lack `MIRROR_CONNECTOR_CLASS`. */
-  readonly hasMirrorConnector: boolean;
   /** Whether the inventory leaves exactly.once.source.support enabled. */
   readonly isExactlyOnce: boolean;
   /** The consumer groups of the inventory's sink connectors. */

@@ -150,7 +150,7 @@ async function startOf(
     standby.member.offsets(partitions, 'end'),
   ]);
   const starts = sources.map((one) => [offsetOf(kept, one), first.get(partitionName(one)) ?? 0] as const);
-  const start = { name, peerId, ...(standby.hasMirrorConnector && { logStarts: logStartsOf(source, starts) }) };
+  const start = { name, peerId, logStarts: logStartsOf(source, starts) };
   if (partitions.every((one) => offsetOf(first, one) === offsetOf(end, one)))
     return { ...start, isFresh: true, from: starts.map(([from]) => from) };
   if (wasLinked)

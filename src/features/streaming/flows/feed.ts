@@ -24,8 +24,6 @@ import { parseFeedPreview, parseProducerSummary, type FeedCounts, type FeedPrevi
 import { sum } from '../../../util/collections.js';
 import { hasUnlaunchedRules } from '../hot-list/change-notes.js';
 
-const OLD_PRODUCER =
-  'Warning: the producer is from an earlier release, which ignores logFormat, count and pages.hosts. Run "fams-ops launch".';
 const UNLAUNCHED_RULES =
   'Warning: the calculator still has other rules than the inventory. To count these lines by the new ones, run "fams-ops launch" and "fams-ops hot reset --recount".';
 
@@ -81,8 +79,6 @@ export async function feed(options: FeedOptions): Promise<Outcome<FeedResult>> {
       rules: mode === null ? null : renderRules(calculator),
       readsTables: calculator.rules?.formats.includes('article') ?? true,
     });
-    if (counts.preview !== null && counts.preview.examples === undefined)
-      await options.onDiagnostics({ stream: 'stderr', bytes: Buffer.from(`${OLD_PRODUCER}\n`) });
     const { topic } = cluster.streaming.producer;
     const interrupted = options.signal.aborted;
     const lines = options.isPlan ? counts.lines + validLinesOf(counts.preview) : counts.lines;
@@ -210,11 +206,6 @@ function countsOf(
     });
   }
   if (counts !== null) return counts;
-  if (tails.stdout.text().includes('unknown option --rules'))
-    throw new AppError('NOT_READY', `The producer on ${host} is from an earlier release of fams-ops. Nothing was sent.`, {
-      where: { host },
-      todo: ['Run "fams-ops launch" first.'],
-    });
   const last = [tails.stdout, tails.stderr].map((tail) => tail.text().trim().split('\n').at(-1) ?? '').find((line) => line !== '');
   const how =
     end.kind === 'aborted' ? `was still running ${DRAIN_MS / 1000} s after the last line` : `exited with ${end.signal ?? String(end.code)}`;

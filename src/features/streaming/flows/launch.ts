@@ -10,6 +10,7 @@ import type { ResolvedCluster } from '../../../model/resolved.js';
 import type { Plan } from '../../../model/plan/action.js';
 import { planLaunch } from '../../../plan/plan.js';
 import { planStreamingUsers } from '../../../plan/users.js';
+import { unprefixedSecretRefusals } from '../../../plan/migrations/spark-secret.js';
 import { deployRefusals } from '../../../plan/refusals/refusals.js';
 import { assignedRolesOf, filterComponents, componentTierFilter, isComponentName } from '../../../plan/component-filter.js';
 import { deployUnreachablePolicy, verifyDeployedTier, type DeployOptions, type DeployResult } from '../../../flows/provision/result.js';
@@ -127,7 +128,11 @@ export function decideLaunch(observation: ClusterObservation, { only }: Pick<Run
   requireKafkaReady({ ...observation, resolved: scope });
   const plan =
     only === undefined ? { ...planLaunch(scope, facts), refusals: [] } : planSelectedLaunch(streamingTierOf(observation), facts, only);
-  return { ...plan, appliesTier: 'streaming', refusals: [...deployRefusals(scope, observation), ...plan.refusals] };
+  return {
+    ...plan,
+    appliesTier: 'streaming',
+    refusals: [...deployRefusals(scope, observation), ...unprefixedSecretRefusals(scope, facts), ...plan.refusals],
+  };
 }
 
 /** `components` selects components of the streaming tier; empty means all of them. */

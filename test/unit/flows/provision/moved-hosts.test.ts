@@ -38,7 +38,6 @@ function decideFor(
   facts = movedTo(hosts),
   dial: HostSession['dial'] = unanswered,
   limit: readonly string[] = [],
-  interactive = false,
 ): ReturnType<typeof withMovedHosts> {
   const { cluster, bundles, trust } = kraftCluster({ hosts }).resolved;
   const resolved = resolveCluster(cluster, bundles, facts, {}, '', trust);
@@ -50,10 +49,8 @@ function decideFor(
     dial: unanswered,
   };
   const reads = readsOf({ reach: new Map(), facts: new Map([...facts].map(([name, host]) => [name, read(host)])) }, resolved, live);
-  return withMovedHosts(
-    { resolved, facts, reads, factErrors: new Map(), metadata: { ok: false, reason: 'down' } },
-    { limit, questions: { interactive } },
-    (observed) => Promise.resolve(decideProvision(observed)),
+  return withMovedHosts({ resolved, facts, reads, factErrors: new Map(), metadata: { ok: false, reason: 'down' } }, { limit }, (observed) =>
+    Promise.resolve(decideProvision(observed)),
   );
 }
 
@@ -120,10 +117,7 @@ it('refuses an unmounted disk, the data of another cluster, and --limit', async 
   expect(await planFor(NEW, movedTo(NEW), unanswered, ['new1'])).toContain('without --limit');
 });
 
-it.each([
-  [true, 'Write to the metadata log?'],
-  [false, undefined],
-])('warns before it writes to the metadata log, and asks only on a terminal (%s)', async (interactive, question) => {
-  const { warnings, confirmation } = await decideFor(NEW, movedTo(NEW), unanswered, [], interactive);
-  expect([warnings?.join(), confirmation]).toEqual([expect.stringContaining('which Kafka does not support'), question]);
+it('warns and asks before it writes to the metadata log', async () => {
+  const { warnings, confirmation } = await decideFor(NEW, movedTo(NEW), unanswered, []);
+  expect([warnings?.join(), confirmation]).toEqual([expect.stringContaining('which Kafka does not support'), 'Write to the metadata log?']);
 });

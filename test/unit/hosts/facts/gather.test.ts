@@ -227,7 +227,6 @@ describe.each(SHELLS)('%s', { tags: ['linux'] }, (shell) => {
     const unseen = {
       managed: false,
       bootedBy: null,
-      hasOffsetSampler: false,
       openFiles: null,
       openFilesLimit: null,
       processState: null,
@@ -250,7 +249,6 @@ describe.each(SHELLS)('%s', { tags: ['linux'] }, (shell) => {
       startedAt,
       managed: false,
       bootedBy: null,
-      hasOffsetSampler: false,
       openFiles: readdirSync(`/proc/${String(pid)}/fd`).length,
       openFilesLimit: expect.any(Number) as unknown,
       processState: 'S',

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import { specs } from '../../../support/fixtures/specs.js';
 import { isPlacedOnHostByDefault, assignRoles } from '../../../../src/inventory/build/roles.js';
 import type { ComponentName } from '../../../../src/model/cluster.js';
-import { parse, problemsOf, warningsOf } from '../read.js';
 
 type Roles = readonly ComponentName[] | undefined;
 
@@ -68,22 +67,5 @@ describe('the roles of one host do not affect the others', () => {
       return single.some((name) => given.filter((role) => role === name).length > (hosts.some((roles) => roles?.includes(name)) ? 0 : 1));
     });
     expect(twice).toEqual([]);
-  });
-});
-
-describe('an inventory with roles on some hosts that 0.1.0 accepted', () => {
-  const TEXT = `cluster: a
-hosts: [b, { address: c, roles: [zookeeper, kafka] }, d]
-topics: [{ name: t }]
-streaming: { producer: { every: 1s } }
-`;
-
-  it('is accepted with a warning and without the streaming tier if only that tier has a problem', () => {
-    expect(parse(TEXT).cluster.hosts.map(({ roles }) => show(roles))).toEqual(['zk', 'zk', 'zk']);
-    expect(warningsOf(TEXT)[0]).toContain("default streaming roles were not assigned because of this problem: the producer's topic");
-  });
-
-  it('is rejected for any other problem', () => {
-    expect(problemsOf(`${TEXT}zookeper: {}\n`)).toContainEqual(expect.stringContaining('Did you mean "zookeeper"?'));
   });
 });

@@ -19,7 +19,6 @@ const service = {
   fingerprint: '',
   logs: [],
   stopMs: 0,
-  hasOffsetSampler: false,
 } as const;
 const restartOn = (host: string) => ({ ...restart(service), host });
 

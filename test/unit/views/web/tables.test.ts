@@ -132,8 +132,8 @@ describe('connectors', () => {
     worker: 'n1',
     lag: null,
     version: null,
-    dropped: null,
-    deadLettered: null,
+    dropped: 0,
+    deadLettered: 0,
     fix: '',
     commands: [],
   };
@@ -145,8 +145,17 @@ describe('connectors', () => {
       { ...connector, name: 'unread', status: 'unknown', message: 'no answer', tasks: [{ ...task, records: null }] },
     ]);
     expect(rows).toEqual({
-      orders: { status: 'crit', message: 'task 1 has failed', tasks: 2, running: 1, records: 5, workers: ['n1', 'n2'] },
-      unread: { status: 'unknown', message: 'no answer', tasks: 1, running: 1, workers: ['n1'] },
+      orders: {
+        status: 'crit',
+        message: 'task 1 has failed',
+        tasks: 2,
+        running: 1,
+        records: 5,
+        dropped: 0,
+        deadLettered: 0,
+        workers: ['n1', 'n2'],
+      },
+      unread: { status: 'unknown', message: 'no answer', tasks: 1, running: 1, dropped: 0, deadLettered: 0, workers: ['n1'] },
     });
   });
 });

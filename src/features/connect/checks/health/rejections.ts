@@ -16,9 +16,9 @@ const RETENTION_FIX = remedy`Fill the gap in its destination from the source or 
 const TRUNCATION_FIX = 'After a TRUNCATE, empty that table in the destination, and reset the source connector.';
 
 export interface Rejections {
-  /** Records that reached neither their destination nor the dead letter topic. Null while a worker runs fams-ops 0.6.0. */
-  readonly dropped: number | null;
-  readonly deadLettered: number | null;
+  /** Records that reached neither their destination nor the dead letter topic. */
+  readonly dropped: number;
+  readonly deadLettered: number;
 }
 
 /** The connector's activity on all workers that respond, including those on which it no longer runs. */
@@ -26,7 +26,6 @@ export const activitiesOf = (name: string, { activity }: ConnectState): readonly
   [...activity.values()].flatMap((read) => (read.ok ? read.value.filter(({ connector }) => connector === name) : []));
 
 export function countRejections(activities: readonly TaskActivity[]): Rejections {
-  if (activities.some(({ committed }) => committed === null)) return { dropped: null, deadLettered: null };
   const total = (key: keyof Rejections): number => sumOf(activities, ({ rejected }) => rejected?.[key] ?? 0);
   return { dropped: total('dropped'), deadLettered: total('deadLettered') };
 }

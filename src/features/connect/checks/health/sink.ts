@@ -42,7 +42,7 @@ export function judgeSink(
   const { partitions, topics, commitIntervalMs } = input;
   if (partitions === null || lagOfPartitions(partitions) === null)
     return [{ status: 'unknown', message: 'its consumer lag could not be read', fix: remedy`See the kafka.lag check.` }];
-  const hasJoined = tasks.every(({ activity }) => (activity?.runningMs ?? activity?.idleMs ?? 0) > limits.waitSeconds * 1000);
+  const hasJoined = tasks.every(({ activity }) => (activity?.runningMs ?? 0) > limits.waitSeconds * 1000);
   const stalledMs = Math.max(limits.stalledSeconds * 1000, 3 * commitIntervalMs);
   return [
     ...judgeDeadLetterTopic(config, topics),

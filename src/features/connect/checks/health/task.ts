@@ -19,10 +19,10 @@ export function judgeUnit(unit: Unit, connector: DeployedConnector, limits: Limi
   const who = id === -1 ? 'the connector' : `task ${id}`;
   const logs = host === null || !isWorkerUp ? ops.logs(CONNECT) : ops.logs(CONNECT, host);
   const wait = remedy`Check again in a minute: tasks move after a rebalance. If it persists, check ${ops.status} and ${logs}.`;
-  if (activity?.starting === true && (activity.runningMs ?? 0) > limits.waitSeconds * 1000) {
+  if (activity?.starting === true && activity.runningMs > limits.waitSeconds * 1000) {
     const logged = activity.warning === null ? '' : `: ${shortenError(activity.warning)}`;
     const fix = knownRemedy(connector, logged) ?? remedy`Check ${logs} and the system that it connects to.`;
-    return warning(`${who} has been starting for ${secondsText(activity.runningMs ?? 0)}${logged}`, fix);
+    return warning(`${who} has been starting for ${secondsText(activity.runningMs)}${logged}`, fix);
   }
   if (state === 'FAILED') return judgeFailure(who, trace ?? 'no error was recorded', activity, connector, logs);
   if (state === 'UNASSIGNED' || state === 'RESTARTING') return warning(`${who} is ${state.toLowerCase()}`, wait);
@@ -77,12 +77,11 @@ function judgeRunning(who: string, activity: TaskActivity, connector: DeployedCo
   const { failureAgesMs, failure, retrying, sending } = activity;
   const ages = failureAgesMs.filter((age) => age < RECENT_FAILURES_MS);
   const separate = ages.filter((age, i) => (ages[i - 1] ?? Infinity) - age > SEPARATE_FAILURES_MS);
-  const hasCommitted = (activity.committed ?? activity.records ?? 0) > 0 && (activity.repeats === 0 || connector.type === 'sink');
+  const hasCommitted = activity.committed > 0 && (activity.repeats === 0 || connector.type === 'sink');
   // A task may commit a few records at each start, such as heartbeats, and its restart may come a minute after its failure.
-  const steadyMs = Math.min(ages.at(-1) ?? Infinity, activity.runningMs ?? Infinity);
-  const hasRecovered =
-    (hasCommitted && (activity.committed ?? Infinity) > activity.committedBeforeFailure) || steadyMs > limits.steadySeconds * 1000;
-  if ((ages.length >= 2 && !hasRecovered) || (separate.length >= 3 && !(hasCommitted && activity.committed !== null)))
+  const steadyMs = Math.min(ages.at(-1) ?? Infinity, activity.runningMs);
+  const hasRecovered = (hasCommitted && activity.committed > activity.committedBeforeFailure) || steadyMs > limits.steadySeconds * 1000;
+  if ((ages.length >= 2 && !hasRecovered) || (separate.length >= 3 && !hasCommitted))
     return warning(
       `${who} was restarted ${ages.length} times, last after ${rootCauseOf(failure ?? '')}`,
       knownRemedy(connector, failure ?? '') ?? keepsRestarting(logs),

@@ -133,7 +133,7 @@ async function release({ primary, standby, topics, epoch }: Handover, copies: re
   const links = topics.map((topic) => {
     const copy = standby.topics.get(topic.name) ?? topic;
     const starts = partitionsOf([topic]).map((one) => [offsetOf(theirs, one), offsetOf(own, one)] as const);
-    const link = { id: topic.id, peerId: copy.id, ...(primary.hasMirrorConnector && { logStarts: logStartsOf(copy, starts) }) };
+    const link = { id: topic.id, peerId: copy.id, logStarts: logStartsOf(copy, starts) };
     return { name: topic.name, link: { ...link, ...headerMarkOf(topic.name) } };
   });
   const record = withCopiedConfigs(

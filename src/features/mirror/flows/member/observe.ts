@@ -17,7 +17,7 @@ import type { MemberContext } from './host-state.js';
 import { CONNECT } from '../../../connect/model/names.js';
 import { sinkGroupsOf } from '../../model/connect.js';
 import type { ConnectAdmin } from '../../../connect/model/admin.js';
-import { MIRROR_CONNECTOR_CLASS, MIRROR_TOPICS, MIRROR_NAME } from '../../model/names.js';
+import { MIRROR_TOPICS, MIRROR_NAME } from '../../model/names.js';
 import type { MemberState } from '../../model/member.js';
 import { fetchQuotaOf } from '../../../../model/queries/quotas.js';
 import { commonNamesIn, certificatesIn } from '../../../../certificates/parse.js';
@@ -41,13 +41,13 @@ export async function observe(
   if (!isRunning(KAFKA_COMPONENT, context))
     throw new AppError('NOT_READY', `No broker of ${cluster.name} is running.`, { todo: [`Run "fams-ops start -i ${cluster.file}".`] });
   const hasWorker = isRunning(CONNECT, context);
-  const [metadata, ids, configs, acls, security, deployed] = await Promise.all([
+  const [metadata, ids, configs, acls, security, connectors] = await Promise.all([
     admin.metadata(),
     admin.log.ids(),
     readBrokerConfigs(admin, resolved, facts),
     admin.users.listAcls(),
     admin.users.read(),
-    hasWorker ? Promise.all([connect.connectors(), connect.hasClass(MIRROR_CONNECTOR_CLASS)]).catch(() => null) : null,
+    hasWorker ? connect.connectors().catch(() => null) : null,
   ]);
   const selected = { ...metadata, topics: metadata.topics.filter(({ name }) => isSelected(name)) };
   const users = [...new Set(security.credentials.map(({ user }) => user))].filter((user) => hasPassword(user, security));
@@ -76,8 +76,7 @@ export async function observe(
       ...users.filter((user) => superUsersOf(resolved).includes(user)).map((user) => `the super user ${user} has a password`),
     ],
     problems: healthProblems(metadata, selected, context),
-    connectors: deployed?.[0] ?? null,
-    hasMirrorConnector: deployed?.[1] ?? true,
+    connectors,
     isExactlyOnce: workers.every(({ settings }) => (settings.config['exactly.once.source.support'] ?? 'enabled') === 'enabled'),
     sinkGroups: sinkGroupsOf(cluster),
     brokers: brokers.length,

@@ -31,15 +31,13 @@ export const calculatorBatch = check({
 });
 
 function judgeBatchTime(target: string, host: string, state: StreamingJobState, intervalMs: number, limits: typeof LIMITS): Finding {
-  const { batchMs, delayMs } = state;
+  const { batchMs, delayMs, slowBatches = 0 } = state;
   if (batchMs === undefined || delayMs === undefined)
     return unknown(target, 'did not report the processing time of its last batch', remedy`See ${ops.logs('calculator', host)}.`);
   const message = `the last batch took ${batchMs} ms (interval ${intervalMs} ms, total delay ${delayMs} ms)`;
   const fix = 'If the delay keeps growing, raise streaming.calculator.cores or the batch interval. See also spark.executors.';
   if (delayMs > limits.behindIntervals * intervalMs)
     return warn(target, delayMs, `is ${Math.round(delayMs / 1000)} s behind: ${message}`, fix);
-  // Calculators from older fams-ops releases do not report slowBatches.
-  const { slowBatches = batchMs > intervalMs ? limits.slowBatches : 0 } = state;
   if (slowBatches >= limits.slowBatches && delayMs > limits.slowIntervals * intervalMs)
     return warn(target, batchMs, `batches take longer than the batch interval: ${message}`, fix);
   return ok(target, batchMs, message);

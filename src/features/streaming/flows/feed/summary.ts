@@ -36,7 +36,7 @@ const previewSchema = z.object({
   top: z.array(z.object({ page: z.string(), clicks: z.number(), visitors: z.number().optional() })),
   /** Only for a plan: one line of an access log, and the fields that were read from it. */
   sample: z.record(z.string(), z.string()).optional(),
-  /** Only for a plan: the first line for each reason. A producer of 0.9.0 has no such key. */
+  /** Only for a plan: the first line for each reason. */
   examples: z.record(z.string(), z.string()).optional(),
 });
 

@@ -92,7 +92,7 @@ function requireResettable({ resolved, facts, metadata }: ClusterObservation, ca
       `${lost} cannot be reached, and its calculator may still be counting`,
       'If the host is lost, remove its calculator role from the inventory.',
     );
-  // The old rules would do the recount, and a calculator of 0.8.0 cannot read the new snapshot.
+  // The old rules would do the recount.
   if (calculators.some((placed) => isInstalled(placed, facts) && changedStartupFiles(placed, facts).length > 0))
     refuse(
       'the calculator has changes that are not launched',

@@ -25,8 +25,6 @@ const FETCH_BYTES = 1 << 20;
 /** Spark 4's record key: `EPOCH HOST` for a snapshot, with its offset appended for a commit that refers to one. */
 const COMMIT_KEY = /^(?<epoch>\d{1,15}) (?<host>\S+)(?: (?<snapshot>\d{1,18}))?$/;
 const RESTORED = 'restored';
-/** The znode or record with which the error messages of releases up to 0.8.0 had the operator reset the totals. */
-const BEGIN_ANEW = 'begin-anew';
 
 const inZooKeeper = <T>({ resolved, live }: SnapshotContext, use: (client: ZooKeeperClient, root: string) => Promise<T>): Promise<T> =>
   withZooKeeper(ensembleEndpoints(resolved, live, REQUEST_MS), { deadlineMs: REQUEST_MS, signal: live.signal }, (client) =>
@@ -50,7 +48,7 @@ async function readRecords({ admin }: SnapshotContext, from: number, to: number)
 interface Commit {
   /** 0 before the first calculator. */
   readonly epoch: number;
-  /** Null if there is no snapshot, or if `begin-anew` has discarded it. */
+  /** Null if there is no snapshot. */
   readonly offset: number | null;
 }
 
@@ -58,15 +56,13 @@ async function latestCommit(context: SnapshotContext): Promise<Commit> {
   if (commitsToZooKeeper(context.resolved.cluster))
     return inZooKeeper(context, async (client, root) => {
       const [epoch = 0, offset = -1] = (await client.getData(`${root}/commit`))?.value.toString().split(' ').map(Number) ?? [];
-      return { epoch, offset: offset >= 0 && (await client.exists(`${root}/${BEGIN_ANEW}`)) === null ? offset : null };
+      return { epoch, offset: offset >= 0 ? offset : null };
     });
   const first = await offsetAt(context, 'first');
-  let isDiscarded = false;
   for (let to = await offsetAt(context, 'end'); to > first; to -= 16)
-    for (const { offset, key, value } of (await readRecords(context, Math.max(first, to - 16), to)).toReversed()) {
+    for (const { offset, key } of (await readRecords(context, Math.max(first, to - 16), to)).toReversed()) {
       const commit = COMMIT_KEY.exec(key?.toString() ?? '')?.groups;
-      if (commit) return { epoch: Number(commit['epoch']), offset: isDiscarded ? null : Number(commit['snapshot'] ?? offset) };
-      isDiscarded ||= value?.toString().trim() === BEGIN_ANEW;
+      if (commit) return { epoch: Number(commit['epoch']), offset: Number(commit['snapshot'] ?? offset) };
     }
   return { epoch: 0, offset: null };
 }
@@ -125,6 +121,5 @@ export async function installSnapshot(context: SnapshotContext, snapshot: Buffer
     for (const path of parts.slice(1).map((_, i) => parts.slice(0, i + 2).join('/')))
       if ((await client.exists(path)) === null) await client.create(path, Buffer.from('0 -1'), 'persistent');
     await client.setData(`${root}/commit`, Buffer.from(`${epoch} ${offset}`), ANY_ZNODE_VERSION);
-    if ((await client.exists(`${root}/${BEGIN_ANEW}`)) !== null) await client.delete(`${root}/${BEGIN_ANEW}`, ANY_ZNODE_VERSION);
   });
 }

@@ -39,9 +39,6 @@ export async function readSigningKeyStatus(cluster: Cluster, name: HostName, liv
   const valueOf = (key: string): string | null => lines.find((line) => line.startsWith(`${key} `))?.slice(key.length + 1) ?? null;
   const attempted = valueOf('attempted');
   const nowMs = Number(valueOf('now')) * 1000;
-  // A broker that still runs the extension of 0.9.0 reports only an audience.
-  const aud = valueOf('other-audience');
-  const ofEarlierExtension = aud === null ? [] : [{ iss: cluster.oauth.issuer, aud, refusedAt: nowMs, ageMs: 0 }];
   return {
     hasKeys: valueOf('stored') !== null,
     hadOtherIssuer: valueOf('former') !== null,
@@ -49,7 +46,7 @@ export async function readSigningKeyStatus(cluster: Cluster, name: HostName, liv
     problem: valueOf('problem'),
     tokenEndpoint: valueOf('token-endpoint'),
     hasAcceptedToken: valueOf('accepted') !== null,
-    refusedTokens: [...ofEarlierExtension, ...parseRefusedTokens(lines, nowMs)],
+    refusedTokens: parseRefusedTokens(lines, nowMs),
   };
 }
 

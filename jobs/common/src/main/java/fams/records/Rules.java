@@ -26,8 +26,6 @@ public final class Rules {
   final boolean readsJson;
   public final Pages pages;
   public final boolean countsVisitors;
-  /** Whether an executor of 0.9.0 would ignore some of the rules. */
-  public final boolean hasNewerKeys;
   /** Null without `logFormat`. */
   final LogTemplate logLine;
   /** Whether the path ends with nginx's `$is_args$args`, which is a dash without a query. */
@@ -47,7 +45,6 @@ public final class Rules {
     countsVisitors = lists.getOrDefault("count", Collections.emptyList()).contains("visitors");
     logLine = lists.containsKey("line") ? new LogTemplate(lists.get("line")) : null;
     pathEndsWithArgs = lists.containsKey("pathEndsWithArgs");
-    hasNewerKeys = countsVisitors || logLine != null || lists.containsKey("hosts") || lists.containsKey("scriptParameters");
     lists.forEach((key, parts) -> {
       if (key.startsWith(".")) addLogKey(key.substring(1), parts);
     });

@@ -1,7 +1,6 @@
 package fams.streaming;
 
 import fams.publish.PublicList;
-import fams.records.Rules;
 import fams.site.Site;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -194,8 +193,8 @@ final class BatchProcessor {
     return Retry.withTimeout(RETRY_TIMEOUT_MS, this::reportRetry, () -> {
       if (stopping) throw new InterruptedException("the calculator is stopping");
       List<Sums> sums = aggregator.aggregate(before.next, next, counting);
-      if (settings.rules == Rules.DEFAULT || sums.stream().allMatch(one -> one.knows(settings.rules))) return sums;
-      throw new IllegalStateException("a Spark worker has an older release of fams-ops, which ignores the rules: run \"fams-ops launch\"");
+      if (sums.stream().allMatch(Sums::isCurrent)) return sums;
+      throw new IllegalStateException("a Spark worker has another release of fams-ops: run \"fams-ops launch\"");
     });
   }
 

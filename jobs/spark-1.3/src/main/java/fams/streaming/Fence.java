@@ -24,12 +24,9 @@ import org.apache.zookeeper.data.Stat;
  *     first increments the epoch, so every later commit of its predecessor fails. Checking the epoch before a write would not be enough,
  *     because the process can pause between check and write.
  * <li>`counted` holds the offsets processed since the committed snapshot: see {@link ProcessedOffsets}.
- * <li>`begin-anew` resets the totals, as the error messages of releases up to 0.8.0 advise. The next calculator starts without a snapshot
- *     and deletes it.
  * </ul>
  */
 final class Fence implements Watcher {
-  static final String RESET_ZNODE = "/begin-anew";
   private static final String OFFSETS_ZNODE = "/counted";
   private static final int MAX_EXCERPT_LENGTH = 200;
   private static final int SESSION_TIMEOUT_MS = 6000;
@@ -135,29 +132,15 @@ final class Fence implements Watcher {
 
   /** Retries until its own write is confirmed, so that the epoch is unique even if responses are lost. */
   private long takeOver() throws Exception {
-    boolean reset = retryOnConnectionLoss(() -> zookeeper.exists(root + RESET_ZNODE, false)) != null;
     while (true) {
       Commit found = read();
-      long offset = reset ? -1 : found.offset;
       try {
-        version = zookeeper.setData(root + "/commit", bytes(found.epoch + 1 + " " + offset), found.version).getVersion();
+        version = zookeeper.setData(root + "/commit", bytes(found.epoch + 1 + " " + found.offset), found.version).getVersion();
         epoch = found.epoch + 1;
-        if (reset) deleteIfExists(root + RESET_ZNODE);
-        return offset;
+        return found.offset;
       } catch (KeeperException.ConnectionLossException | KeeperException.BadVersionException e) {
         Thread.sleep(BACKOFF_MS);
       }
-    }
-  }
-
-  private void deleteIfExists(String path) throws Exception {
-    try {
-      retryOnConnectionLoss(() -> {
-        zookeeper.delete(path, -1);
-        return null;
-      });
-    } catch (KeeperException.NoNodeException e) {
-      // Already deleted.
     }
   }
 

@@ -1,7 +1,6 @@
 package fams.streaming;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertNull;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
@@ -182,24 +181,6 @@ public class FenceTest {
     zookeeper.closeSession(session);
     while (fencedReasons.isEmpty()) Thread.sleep(50);
     assertTrue(fencedReasons.get(0), fencedReasons.get(0).contains("expired"));
-  }
-
-  @Test
-  public void aResetDropsTheSnapshotButKeepsTheEpoch() throws Exception {
-    Fence first = fence();
-    acquire(first);
-    first.commit(8);
-    first.close();
-    admin.create(ROOT + "/begin-anew", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-    Fence second = fence();
-    assertEquals(-1, acquire(second));
-    assertEquals("2 -1", commit());
-    assertNull(admin.exists(ROOT + "/begin-anew", false));
-    second.commit(3);
-    second.close();
-    Fence third = fence();
-    assertEquals("only once", 3, acquire(third));
-    third.close();
   }
 
   @Test

@@ -18,7 +18,8 @@ public final class Agent {
     System.setProperty("spark.network.crypto.cipher", "AES/GCM/NoPadding");
     // The fallback authenticates with SASL and then sends everything in plaintext.
     System.setProperty("spark.network.crypto.saslFallback", "false");
-    System.setProperty("spark.network.crypto.authEngineVersion", authEngineVersion(System.getProperty("spark.authenticate.secret")));
+    // Version 1, the default, derives the session key without a KDF.
+    System.setProperty("spark.network.crypto.authEngineVersion", "2");
     // The REST server would let anyone who can reach the master run applications on the workers.
     System.setProperty("spark.master.rest.enabled", "false");
     if (Daemons.isMaster()) transform(jvm, ConnectionTransformer.TARGET, List.of(new ConnectionTransformer()));
@@ -48,13 +49,5 @@ public final class Agent {
     System.getProperties().putIfAbsent("spark.executor.logs.rolling.maxSize", String.valueOf(WorkDirectory.EXECUTOR_LOG_BYTES));
     System.getProperties().putIfAbsent("spark.executor.logs.rolling.maxRetainedFiles", "2");
     WorkDirectory.startCleanup();
-  }
-
-  /**
-   * Version 2 derives the session key with a KDF, but cannot talk to version 1, so a rolling restart cannot switch. The secret carries the
-   * version instead: a new secret restarts all processes together anyway. Secrets of fams-ops 0.4.0 have no prefix.
-   */
-  private static String authEngineVersion(String secret) {
-    return secret.startsWith("v2-") ? "2" : "1";
   }
 }

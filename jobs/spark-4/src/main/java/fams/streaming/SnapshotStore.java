@@ -18,10 +18,8 @@ import org.apache.kafka.common.TopicPartition;
  * <li>key `EPOCH HOST`: a full snapshot;
  * <li>key `EPOCH HOST OFFSET`: only the input offsets processed since the full snapshot at OFFSET.
  * </ul>
- * The value `begin-anew` after the latest of these records resets the totals, as the error messages of releases up to 0.8.0 advise.
  */
 final class SnapshotStore extends BaseSnapshotStore {
-  private static final String RESET_COMMAND = "begin-anew";
   private static final Pattern KEY = Pattern.compile("(?<epoch>[0-9]{1,15}) (?<host>\\S+)(?: (?<snapshot>[0-9]{1,18}))?");
   /** A transaction occupies two offsets: its record and its commit marker. */
   private static final long INITIAL_LOOKBACK = 2;
@@ -64,7 +62,6 @@ final class SnapshotStore extends BaseSnapshotStore {
       return null;
     }
     epoch = Long.parseLong(latest.keyField("epoch")) + 1;
-    if (latest.reset) return null;
     Snapshot committed = decode(latest.record);
     committedOffset = latest.record.offset();
     processedOffsets = committed.next;
@@ -135,13 +132,10 @@ final class SnapshotStore extends BaseSnapshotStore {
     long end = brokers.latest(partition.topic()).get(PARTITION);
     for (long lookback = INITIAL_LOOKBACK; ; lookback *= LOOKBACK_FACTOR) {
       ConsumerRecord<byte[], byte[]> latest = null;
-      boolean reset = false;
       for (ConsumerRecord<byte[], byte[]> record : read(Math.max(start, end - lookback), end)) {
-        boolean isCommit = KEY.matcher(text(record.key())).matches();
-        if (isCommit) latest = record;
-        reset = !isCommit && (reset || text(record.value()).trim().equals(RESET_COMMAND));
+        if (KEY.matcher(text(record.key())).matches()) latest = record;
       }
-      if (latest != null) return new LatestCommit(latest, reset);
+      if (latest != null) return new LatestCommit(latest);
       if (end - lookback <= start) return null;
     }
   }
@@ -160,8 +154,7 @@ final class SnapshotStore extends BaseSnapshotStore {
     return bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8);
   }
 
-  /** @param reset whether a reset command follows the record */
-  private record LatestCommit(ConsumerRecord<byte[], byte[]> record, boolean reset) {
+  private record LatestCommit(ConsumerRecord<byte[], byte[]> record) {
     /** Returns null if the key lacks the field. */
     String keyField(String name) {
       Matcher key = KEY.matcher(text(record.key()));

@@ -41,30 +41,20 @@ public class EncryptionTest {
 
   @Test
   public void aClientWithTheSecretButWithoutEncryptionIsRefused() throws Exception {
+    Map<String, String> plaintext = Map.of(SECRET, HEX);
+    Map<String, String> withFallback = Map.of(SECRET, HEX, "spark.network.crypto.enabled", "true");
+    assertEquals("ping", echo(withFallback, plaintext));
+    Map<String, String> server = settingsOfAgent(HEX);
+    assertThrows(RuntimeException.class, () -> echo(server, plaintext));
+  }
+
+  @Test
+  public void everySecretUsesVersion2OfTheKeyExchange() throws Exception {
     for (String secret : List.of(HEX, "v2-" + HEX)) {
-      Map<String, String> plaintext = Map.of(SECRET, secret);
-      assertEquals("ping", echo(settingsOfRelease040(secret), plaintext));
-      Map<String, String> server = settingsOfAgent(secret);
-      assertThrows(RuntimeException.class, () -> echo(server, plaintext));
+      Map<String, String> settings = settingsOfAgent(secret);
+      assertEquals(2, conf(settings).authEngineVersion());
+      assertEquals("ping", echo(settings, settings));
     }
-  }
-
-  /** During the rolling restart, processes of both releases talk to each other. */
-  @Test
-  public void aSecretOfRelease040KeepsItsKeyExchange() throws Exception {
-    assertEquals("ping", echo(settingsOfAgent(HEX), settingsOfRelease040(HEX)));
-    assertEquals("ping", echo(settingsOfRelease040(HEX), settingsOfAgent(HEX)));
-  }
-
-  @Test
-  public void aNewSecretUsesVersion2() throws Exception {
-    Map<String, String> settings = settingsOfAgent("v2-" + HEX);
-    assertEquals(2, conf(settings).authEngineVersion());
-    assertEquals("ping", echo(settings, settings));
-  }
-
-  private static Map<String, String> settingsOfRelease040(String secret) {
-    return Map.of(SECRET, secret, "spark.network.crypto.enabled", "true", "spark.network.crypto.cipher", "AES/GCM/NoPadding");
   }
 
   private Map<String, String> settingsOfAgent(String secret) throws Exception {

@@ -45,13 +45,6 @@ final class MockTopics {
     return new SnapshotStore(settings, new Brokers(this::consumer), new Fence(activeProducer), lock);
   }
 
-  /** Produces a record without a key, as the console producer does. */
-  void produceManually(String line) {
-    written.addAll(activeProducer.history());
-    activeProducer.clear();
-    written.add(new ProducerRecord<>(SNAPSHOTS.topic(), 0, null, line.getBytes(StandardCharsets.UTF_8)));
-  }
-
   /** Simulates retention deleting the records before this offset. */
   void delete(long before) {
     deleted = before;

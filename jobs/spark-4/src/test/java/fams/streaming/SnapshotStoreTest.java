@@ -59,23 +59,6 @@ public class SnapshotStoreTest {
   }
 
   @Test
-  public void theResetCommandDiscardsTheTotals() throws Exception {
-    SnapshotStore first = topics.store(MockTopics.settings());
-    first.takeOver();
-    first.commit(totals(1, 10), RANKING);
-    topics.produceManually("begin-anew");
-    topics.produceManually("and some more");
-
-    SnapshotStore second = topics.store(MockTopics.settings());
-    assertNull(second.takeOver());
-    // The epoch must still increase: consumers keep the ranking with the highest epoch.
-    assertEquals(2, second.epoch());
-    assertEquals(Map.of(), second.processedOffsets());
-    second.commit(totals(2, 11), RANKING);
-    assertEquals(Map.of(0, 11L), topics.store(MockTopics.settings()).takeOver().next);
-  }
-
-  @Test
   public void aCorruptOrMissingSnapshotIsFatal() throws Exception {
     SnapshotStore first = topics.store(MockTopics.settings());
     first.takeOver();

@@ -1,10 +1,10 @@
 // Adds the SCRAM placeholders to a cluster whose passwords an earlier release has set or deleted, before a node replays its metadata log.
-import type { CredentialsAndAcls } from '../model/acls.js';
-import { actionHead, componentsRestartedBy, type Action, type Stage } from '../model/plan/action.js';
-import { KAFKA_COMPONENT, placedInstancesOf, quorumComponent } from '../model/queries/instances.js';
-import { missingPlaceholdersOf, removedPasswordUsersOf } from '../model/queries/scram-placeholders.js';
-import type { ObservedCluster } from '../model/resolved.js';
-import { formatList } from '../util/text.js';
+import type { CredentialsAndAcls } from '../../model/acls.js';
+import { actionHead, componentsRestartedBy, type Action, type Stage } from '../../model/plan/action.js';
+import { KAFKA_COMPONENT, placedInstancesOf, quorumComponent } from '../../model/queries/instances.js';
+import { missingPlaceholdersOf, removedPasswordUsersOf } from '../../model/queries/scram-placeholders.js';
+import type { ObservedCluster } from '../../model/resolved.js';
+import { formatList } from '../../util/text.js';
 
 /** A stop counts, because nothing can be added to a stopped cluster before its next start. */
 export function startsOrStopsNodes(stages: readonly Stage[], { resolved }: ObservedCluster): boolean {
