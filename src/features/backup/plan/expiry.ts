@@ -51,12 +51,14 @@ export function withObsoleteCopies(copies: readonly TopicCopy[], at: number): re
 /** Any file of a compacted topic may hold the latest value of a key. That ends once the topic is deleted. */
 export function isNeededWhole(copy: TopicCopy, copies: readonly TopicCopy[]): boolean {
   const later = copies.slice(copies.indexOf(copy) + 1);
-  if (later.slice(-1).some((last) => usableCopy(copies, last) === copy)) return true;
-  const isCompacted = compactionOf(copy);
   const newest = later.at(-1) ?? copy;
-  const isDeleted = newest.closedAt !== null || (copy.topicId !== null && newest.topicId !== null && newest.topicId !== copy.topicId);
-  return (
-    isCompacted === null ||
-    (isCompacted && !isDeleted && !later.some(({ topicId, isUnfinished }) => topicId === copy.topicId && isUnfinished !== true))
-  );
+  const standsInForNewest = later.length > 0 && usableCopy(copies, newest) === copy;
+  if (standsInForNewest) return true;
+  const isCompacted = compactionOf(copy);
+  // A copy whose cleanup policy is unknown may be of a compacted topic.
+  if (isCompacted === null) return true;
+  const isCreatedAgain = copy.topicId !== null && newest.topicId !== null && newest.topicId !== copy.topicId;
+  const isDeleted = newest.closedAt !== null || isCreatedAgain;
+  const hasCompleteSuccessor = later.some(({ topicId, isUnfinished }) => topicId === copy.topicId && isUnfinished !== true);
+  return isCompacted && !isDeleted && !hasCompleteSuccessor;
 }

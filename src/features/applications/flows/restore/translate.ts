@@ -3,7 +3,7 @@ import type { CheckpointRestoreContext, RestoredLog } from '../../../backup/flow
 import { SKIPS } from '../../../backup/flows/restore/group-notes.js';
 import { recordsOfSlice } from '../../../backup/live/partition-reader.js';
 import { effectiveConfigOf } from '../../../backup/model/copies.js';
-import { sumOf } from '../../../../util/collections.js';
+import { groupBy, sumOf } from '../../../../util/collections.js';
 import { sha256 } from '../../../../util/sha256.js';
 import { pluralize } from '../../../../util/text.js';
 import { afterMoves, isApplied, LAST_OFFSET, pointRuns, type Move, type OffsetRun } from '../../model/changes.js';
@@ -11,6 +11,7 @@ import type { CheckpointDescription } from '../../model/checkpoint.js';
 import { setPositionHint } from '../../model/consequences.js';
 import { isOnDisk } from '../../model/places.js';
 import { offsetsIn, type SourceOffset, type StoredQuery } from '../../model/queries.js';
+import { isBeforeRestoredRecords, positionCaseOf } from './position-case.js';
 
 /** For each topic. Every command reads the pending changes, up to 4 MiB. */
 const MAX_RUNS = 20_000;
@@ -40,6 +41,10 @@ export const moveIdOf = ({ copy, partitions }: RestoredLog, topicId: string | un
 /** After a restore of the copy into its emptied topic, the checkpoint has the copy's topic id, but no longer its offsets. */
 const inPlaceMovePrefixOf = ({ copy }: RestoredLog): string => movePrefixOf(copy, copy.topicId);
 
+/** Applied or pending. */
+const hasMove = ({ record, moves }: CheckpointDescription, id: string): boolean =>
+  isApplied(id, record) || moves.some((move) => move.id === id);
+
 const wasMovedInPlace = ({ record, moves }: CheckpointDescription, log: RestoredLog): boolean =>
   [...(record['changes'] ?? '').split(','), ...moves.map(({ id }) => id)].some((id) => id.startsWith(inPlaceMovePrefixOf(log)));
 
@@ -55,22 +60,17 @@ export async function translateCheckpoint(
   for (const topic of new Set(queries.flatMap(({ topicIds }) => Object.keys(topicIds)))) {
     const log = await context.logOf(topic);
     const currentId = context.topicIds.get(topic);
-    const id = log === null ? '' : moveIdOf(log, currentId);
-    const isDone = log !== null && (isApplied(id, checkpoint.record) || checkpoint.moves.some((move) => move.id === id));
-    // A topic that was emptied and restored keeps its id, and has the restored records after its earlier offsets.
-    const needsMove = (query: StoredQuery): boolean =>
-      !isDone &&
-      query.topicIds[topic] === log?.copy.topicId &&
-      !(log !== null && wasMovedInPlace(checkpoint, log)) &&
-      (query.topicIds[topic] !== currentId ||
-        ((isSaved || log?.isFinished === false) &&
-          offsetsOf(topic, [query]).every(({ partition, offset }) => offset <= (log?.partitions[partition]?.base ?? 0))));
+    const isDone = log !== null && hasMove(checkpoint, moveIdOf(log, currentId));
+    const isTranslated = isDone || (log !== null && wasMovedInPlace(checkpoint, log));
     const readers = queries.filter(({ topicIds }) => Object.hasOwn(topicIds, topic));
-    const moving = readers.filter(needsMove);
-    const staying = readers.filter((query) => !needsMove(query) && query.topicIds[topic] === currentId);
+    const cases = groupBy(readers, (query) =>
+      positionCaseOf({ topicId: query.topicIds[topic], offsets: offsetsOf(topic, [query]), isSaved, isTranslated }, currentId, log),
+    );
+    const moving: readonly StoredQuery[] = cases.get('translate') ?? [];
+    const staying: readonly StoredQuery[] = cases.get('keep') ?? [];
     const mayHaveAdvanced = isSaved && moving.some(({ location }) => !isOnDisk(location));
     if (log !== null && moving.length > 0) parts.push(await translateTopic(log, offsetsOf(topic, moving), mayHaveAdvanced));
-    if (moving.length + staying.length < readers.length)
+    if (cases.has('unplaced'))
       parts.push({
         unplaced: [topic],
         warnings: [
@@ -85,20 +85,15 @@ export async function translateCheckpoint(
 }
 
 /** For queries whose offsets are already those of the topic that is restored. @param isTranslated by an earlier run of this restore */
-function rereadWarnings(
-  name: string,
-  { copy: { topic }, partitions, isFinished }: RestoredLog,
-  offsets: readonly SourceOffset[],
-  isTranslated: boolean,
-): readonly string[] {
+function rereadWarnings(name: string, log: RestoredLog, offsets: readonly SourceOffset[], isTranslated: boolean): readonly string[] {
+  const [{ topic }, { isFinished }] = [log.copy, log];
   if (isTranslated)
     return isFinished
       ? []
       : [
           `An earlier run has translated its offsets in ${topic}. It takes the records that this run adds for new ones, even if it had read them.`,
         ];
-  const hasReadNone =
-    partitions.some(({ base }) => base > 0) && offsets.every(({ partition, offset }) => offset <= (partitions[partition]?.base ?? 0));
+  const hasReadNone = log.partitions.some(({ base }) => base > 0) && isBeforeRestoredRecords(offsets, log);
   return !isFinished || hasReadNone ? [readsAgainWarning(name, topic)] : [];
 }
 

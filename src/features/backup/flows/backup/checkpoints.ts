@@ -79,7 +79,8 @@ export interface CheckpointsAfterRun {
 
 /**
  * Only a run that has saved an application's checkpoint and the records up to it drops earlier ones, so the last usable one stays. A
- * checkpoint expires like a record: counted from when the next one replaced it, or the application was removed.
+ * checkpoint expires like a record: counted from when the next one replaced it, or the application was removed. Example: with
+ * checkpoints of the days 1, 5 and 9 and a cutoff on day 6, that of day 5 stays, because a restore to day 7 needs it.
  */
 export async function concludeCheckpoints(
   dir: string,
@@ -98,9 +99,12 @@ export async function concludeCheckpoints(
     const outcome = outcomes.get(application);
     const uncovered = outcome?.uncoveredBy(copies) ?? null;
     if (uncovered !== null) notes.push(uncovered);
-    const removedAt = outcome === undefined ? (entries.at(-1)?.removedAt ?? endedAt) : undefined;
+    const isRemoved = outcome === undefined;
+    const removedAt = isRemoved ? (entries.at(-1)?.removedAt ?? endedAt) : undefined;
     const isKeptBefore = (next: CheckpointEntry | undefined): boolean => (next?.at ?? removedAt ?? Infinity) >= cutoff;
-    if (outcome !== null && uncovered === null && (outcome !== undefined || !isKeptBefore(entries[1]))) {
+    const hasUsableNewCheckpoint = !isRemoved && outcome !== null && uncovered === null;
+    const hasOldestExpired = !isKeptBefore(entries[1]);
+    if (hasUsableNewCheckpoint || (isRemoved && hasOldestExpired)) {
       const complete = await completeCheckpoints(dir, entries);
       if (complete.length < entries.length)
         notes.push(

@@ -92,10 +92,10 @@ export async function planTopicRestore(copies: TopicCopies, chosen: TopicCopy, c
       ? copies.find(({ directory }) => directory === stored.copy)
       : undefined;
   // A newer copy of the target itself holds only what this restore wrote, and what followed it.
-  const isContinued =
-    begun === chosen ||
-    (request.copy === null &&
-      ((chosen.topicId === topicId && name === chosen.topic) || (request.until ?? Infinity) <= (begun?.lastBackup ?? -1)));
+  const isCopyOfTarget = chosen.topicId === topicId && name === chosen.topic;
+  const begunCopyReachesUntil = begun !== undefined && request.until !== null && request.until <= begun.lastBackup;
+  const mayKeepBegunCopy = request.copy === null && (isCopyOfTarget || begunCopyReachesUntil);
+  const isContinued = begun === chosen || mayKeepBegunCopy;
   if (begun !== undefined && stored !== undefined && isContinued) {
     const continued = await planFrom(begun, stored, existing, context).catch((error: unknown) => {
       if (isEmpty && error instanceof AppError && error.code === 'DATA_REFUSED') return null;
@@ -175,12 +175,31 @@ async function planPartition(
   if (from < base) throw refuse('still lacks records that --keep has since pruned');
   if (!(await hasSameRecordIndexes(verified, saved, reader)))
     throw refuse('was restored from files that have since been lost, or without files that are now there');
-  if (to < verified.verifiedTo || (from > to && verified.verifiedTo < to && !wasVerified))
-    throw refuse(`has ${pluralize(from - to, 'record')} more than this restore would write`);
-  if (from > verified.verifiedTo && verified === recorded && wasVerified && to > verified.verifiedTo) throw foreignRecordsError(planned);
-  if (first > Math.max(base, verified.verifiedTo) && to > verified.verifiedTo)
-    throw refuse('has lost restored records before they were read back');
+  requireResumable(planned, { wasVerified, hasVerifiedRecords: verified === recorded }, refuse);
   return planned;
+}
+
+/**
+ * Compares the log's end, `from`, with what earlier runs have read back. Example: they have verified up to 100, and this run writes up to
+ * 150. If the last run was interrupted, it goes on from an end of 120, and refuses one of 170. If that run had finished, it refuses both.
+ * @param wasVerified whether the last run has finished. @param hasVerifiedRecords whether the log still ends no earlier than it then did
+ */
+function requireResumable(
+  planned: PartitionRestore,
+  { wasVerified, hasVerifiedRecords }: { readonly wasVerified: boolean; readonly hasVerifiedRecords: boolean },
+  refuse: (problem: string) => AppError,
+): void {
+  const { first, from, base, to } = planned;
+  const { verifiedTo } = planned.verified;
+  // Nothing is left to do, so producers may have resumed and retention may have begun.
+  if (to === verifiedTo) return;
+  const hasVerifiedTooMany = verifiedTo > to;
+  const mayHaveWrittenTooMany = !wasVerified && from > to;
+  if (hasVerifiedTooMany || mayHaveWrittenTooMany) throw refuse(`has ${pluralize(from - to, 'record')} more than this restore would write`);
+  const hasGrownSinceLastRun = wasVerified && hasVerifiedRecords && from > verifiedTo;
+  if (hasGrownSinceLastRun) throw foreignRecordsError(planned);
+  const hasLostUnverifiedRecords = first > Math.max(base, verifiedTo);
+  if (hasLostUnverifiedRecords) throw refuse('has lost restored records before they were read back');
 }
 
 async function withMissingFilesAsGaps(dir: string, copy: TopicCopy): Promise<TopicCopy> {
