@@ -11,10 +11,13 @@ export interface ManagedAcl {
   readonly pattern: 'exactly' | 'prefix';
 }
 
-export type AclResourceType = 'topic' | 'group' | 'cluster' | 'transactions';
-export type AclOperation =
-  | ('all' | 'read' | 'write' | 'create' | 'delete' | 'alter' | 'describe')
-  | ('clusterAction' | 'describeConfigs' | 'alterConfigs' | 'idempotentWrite');
+export const ACL_RESOURCE_TYPES = ['topic', 'group', 'cluster', 'transactions'] as const;
+export const ACL_OPERATIONS = [
+  ...(['all', 'read', 'write', 'create', 'delete', 'alter', 'describe'] as const),
+  ...(['clusterAction', 'describeConfigs', 'alterConfigs', 'idempotentWrite'] as const),
+];
+export type AclResourceType = (typeof ACL_RESOURCE_TYPES)[number];
+export type AclOperation = (typeof ACL_OPERATIONS)[number];
 
 /** Any ACL, in the terms of kafka-acls.sh. A code that this release does not know is kept as `Unknown(42)`. */
 export interface Acl {

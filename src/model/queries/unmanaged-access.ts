@@ -2,7 +2,15 @@
 import { formatList } from '../../util/text.js';
 import { groupBy } from '../../util/collections.js';
 import type { ResolvedCluster } from '../resolved.js';
-import type { Acl, ManagedAcl, AclResourceType, ScramCredential, CredentialsAndAcls } from '../acls.js';
+import {
+  ACL_OPERATIONS,
+  ACL_RESOURCE_TYPES,
+  type Acl,
+  type ManagedAcl,
+  type AclResourceType,
+  type ScramCredential,
+  type CredentialsAndAcls,
+} from '../acls.js';
 import { hasOurScramSettings, isComponentUser, componentUsers, SUBJECT_PREFIX, userPrincipalOf, isPasswordPrincipal } from './users.js';
 import { requiredAclsOf, subtractAcls } from './acls.js';
 import { featureResourcesOf } from '../feature-resources.js';
@@ -102,15 +110,27 @@ const RESOURCE_TYPES: Readonly<Record<AclResourceType, string>> = {
   transactions: 'TransactionalId',
 };
 
+const operationNameOf = (operation: string): string => `${operation.charAt(0).toUpperCase()}${operation.slice(1)}`;
+
 export const namedAclOf = ({ user, operation, on, name, pattern }: ManagedAcl): Acl => ({
   principal: `${USER}${user}`,
   host: '*',
   permission: 'Allow',
-  operation: `${operation.charAt(0).toUpperCase()}${operation.slice(1)}`,
+  operation: operationNameOf(operation),
   resourceType: RESOURCE_TYPES[on],
   resourceName: name,
   patternType: pattern === 'prefix' ? 'Prefixed' : 'Literal',
 });
+
+/** The inverse of `namedAclOf`, whatever the host; null for a kind of ACL that fams-ops never creates. */
+export function managedAclOf(acl: Acl): ManagedAcl | null {
+  const user = acl.principal.slice(USER.length);
+  const allowsOneUser = acl.permission === 'Allow' && acl.principal.startsWith(USER) && acl.principal !== WILDCARD;
+  const operation = ACL_OPERATIONS.find((one) => operationNameOf(one) === acl.operation);
+  const on = ACL_RESOURCE_TYPES.find((one) => RESOURCE_TYPES[one] === acl.resourceType);
+  const pattern = acl.patternType === 'Literal' ? 'exactly' : acl.patternType === 'Prefixed' ? 'prefix' : undefined;
+  return allowsOneUser && operation && on && pattern ? { user, operation, on, name: acl.resourceName, pattern } : null;
+}
 
 /** Sorted, because a broker returns ACLs in a different order on each request. */
 function aclGroups(acls: readonly Acl[]): readonly AclWithOperations[] {

@@ -3,27 +3,12 @@ import type { BrokerClient } from '../../../wire/kafka-4/broker.js';
 import { defineKafkaApiCall } from '../../../wire/kafka-4/call.js';
 import { protocolErrorName } from '../../../wire/kafka-4/errors.js';
 import type { Acl, ManagedAcl, AclChange, CredentialsAndAcls } from '../../../model/acls.js';
+import { managedAclOf, namedAclOf } from '../../../model/queries/unmanaged-access.js';
 import { throwOnErrorCode, ERROR_FIELDS } from './error-codes.js';
 import { numberField, nullableField, stringField, structArray } from '../../../wire/kafka-4/shape.js';
 
-/** Numeric codes for ACL fields, as defined by the Kafka protocol. */
-const RESOURCES = { topic: 2, group: 3, cluster: 4, transactions: 5 } as const;
-const OPERATIONS = {
-  all: 2,
-  read: 3,
-  write: 4,
-  create: 5,
-  delete: 6,
-  alter: 7,
-  describe: 8,
-  clusterAction: 9,
-  describeConfigs: 10,
-  alterConfigs: 11,
-  idempotentWrite: 12,
-} as const;
-const PATTERNS = { exactly: 3, prefix: 4 } as const;
-/** Kafka's names for all ACL codes, including those that fams-ops never writes. */
-const CODE_NAMES = {
+/** The codes of the Kafka protocol, by the names that kafka-acls.sh shows. */
+const CODES = {
   resourceType: { Topic: 2, Group: 3, Cluster: 4, TransactionalId: 5, DelegationToken: 6, User: 7 },
   patternType: { Literal: 3, Prefixed: 4 },
   permission: { Deny: 2, Allow: 3 },
@@ -45,7 +30,6 @@ const CODE_NAMES = {
   },
 } as const;
 const ANY = 1;
-const ALLOW = 3;
 const ANY_HOST = '*';
 const USER_PREFIX = 'User:';
 
@@ -58,8 +42,18 @@ const MANAGED_MARKER = { host: 'fams-ops', group: 'rights-kept-by-fams-ops' } as
 
 const isMarkerGroup = (name: string): boolean => name.split(':')[0] === MANAGED_MARKER.group;
 
-const keyOf = <K extends string>(table: Readonly<Record<K, number>>, value: number): K | undefined =>
-  Object.keys(table).find((key): key is K => Reflect.get(table, key) === value);
+const markerOf = ({ user, owner }: Pick<AclChange, 'user' | 'owner'>): ManagedAcl => ({
+  user,
+  operation: 'describe',
+  on: 'group',
+  name: owner === undefined ? MANAGED_MARKER.group : `${MANAGED_MARKER.group}:${owner}`,
+  pattern: 'exactly',
+});
+
+const isMarker = ({ operation, on, name, pattern }: ManagedAcl): boolean =>
+  operation === 'describe' && on === 'group' && pattern === 'exactly' && isMarkerGroup(name);
+
+const forHost = (host: string, acls: readonly ManagedAcl[]): readonly Acl[] => acls.map((one) => ({ ...namedAclOf(one), host }));
 
 const filter = {
   resourceTypeFilter: numberField,
@@ -99,7 +93,12 @@ export const listAcls = async (broker: BrokerClient): Promise<readonly Acl[]> =>
 
 /** DescribeAcls needs this permission on every Kafka version. The filter keeps the response small. */
 export async function mayDescribeCluster(broker: BrokerClient): Promise<boolean> {
-  const request = { ...MATCH_ALL, resourceTypeFilter: RESOURCES.cluster, operation: OPERATIONS.describe, permissionType: ANY };
+  const request = {
+    ...MATCH_ALL,
+    resourceTypeFilter: CODES.resourceType.Cluster,
+    operation: CODES.operation.Describe,
+    permissionType: ANY,
+  };
   return protocolErrorName((await broker.send(describeCall, request)).errorCode) !== 'CLUSTER_AUTHORIZATION_FAILED';
 }
 
@@ -114,20 +113,16 @@ export function classifyAcls(acls: readonly ProtocolAcl[]): ClassifiedAcls {
   const [managedAcls, otherAcls, managedUsers]: [ManagedAcl[], Acl[], string[]] = [[], [], []];
   const owners = new Map<string, string>();
   const recordedAcls: ManagedAcl[] = [];
-  for (const entry of acls) {
-    const { principal, host, resourceName: name } = entry;
-    const user = principal.slice(USER_PREFIX.length);
-    const [on, pattern] = [keyOf(RESOURCES, entry.resourceType), keyOf(PATTERNS, entry.patternType)];
-    const operation = keyOf(OPERATIONS, entry.operation);
-    const allowsOneUser = entry.permissionType === ALLOW && principal.startsWith(USER_PREFIX) && user !== '*';
-    const isMarker =
-      host === MANAGED_MARKER.host && isMarkerGroup(name) && on === 'group' && pattern === 'exactly' && operation === 'describe';
-    if (allowsOneUser && isMarker && name.includes(':')) owners.set(user, name.slice(name.indexOf(':') + 1));
-    if (allowsOneUser && isMarker) managedUsers.push(user);
-    else if (allowsOneUser && host === ANY_HOST && on && pattern && operation) managedAcls.push({ user, operation, on, name, pattern });
-    else if (allowsOneUser && host === MANAGED_MARKER.host && on && pattern && operation)
-      recordedAcls.push({ user, operation, on, name, pattern });
-    else otherAcls.push(namedAcl(entry));
+  for (const entry of acls.map(namedAcl)) {
+    const managed = managedAclOf(entry);
+    if (managed === null || ![ANY_HOST, MANAGED_MARKER.host].includes(entry.host)) otherAcls.push(entry);
+    else if (entry.host === ANY_HOST) managedAcls.push(managed);
+    else if (!isMarker(managed)) recordedAcls.push(managed);
+    else {
+      const { user, name } = managed;
+      managedUsers.push(user);
+      if (name.includes(':')) owners.set(user, name.slice(name.indexOf(':') + 1));
+    }
   }
   return {
     acls: managedAcls,
@@ -138,16 +133,17 @@ export function classifyAcls(acls: readonly ProtocolAcl[]): ClassifiedAcls {
   };
 }
 
-const codeName = (table: Readonly<Record<string, number>>, code: number): string => keyOf(table, code) ?? `Unknown(${code})`;
+const codeName = (table: Readonly<Record<string, number>>, code: number): string =>
+  Object.keys(table).find((name) => table[name] === code) ?? `Unknown(${code})`;
 
 const namedAcl = ({ principal, host, resourceName, ...codes }: ProtocolAcl): Acl => ({
   principal,
   host,
-  permission: codeName(CODE_NAMES.permission, codes.permissionType),
-  operation: codeName(CODE_NAMES.operation, codes.operation),
-  resourceType: codeName(CODE_NAMES.resourceType, codes.resourceType),
+  permission: codeName(CODES.permission, codes.permissionType),
+  operation: codeName(CODES.operation, codes.operation),
+  resourceType: codeName(CODES.resourceType, codes.resourceType),
   resourceName,
-  patternType: codeName(CODE_NAMES.patternType, codes.patternType),
+  patternType: codeName(CODES.patternType, codes.patternType),
 });
 
 const createCall = defineKafkaApiCall(
@@ -158,16 +154,6 @@ const createCall = defineKafkaApiCall(
   { results: structArray(ERROR_FIELDS) },
 );
 
-const markerAcl = ({ user, owner }: Pick<AclChange, 'user' | 'owner'>) => ({
-  resourceType: RESOURCES.group,
-  resourceName: owner === undefined ? MANAGED_MARKER.group : `${MANAGED_MARKER.group}:${owner}`,
-  resourcePatternType: PATTERNS.exactly,
-  principal: `${USER_PREFIX}${user}`,
-  host: MANAGED_MARKER.host,
-  operation: OPERATIONS.describe,
-  permissionType: ALLOW,
-});
-
 /** Also marks `managedUsers` as managed by fams-ops. Creating an existing ACL is not an error. */
 export async function createAcls(
   broker: BrokerClient,
@@ -175,39 +161,22 @@ export async function createAcls(
   managedUsers: readonly Pick<AclChange, 'user' | 'owner'>[] = [],
   host = ANY_HOST,
 ): Promise<void> {
-  const toCreate = managedAcls.map(({ user, operation, on, name, pattern }) => ({
-    resourceType: RESOURCES[on],
-    resourceName: name,
-    resourcePatternType: PATTERNS[pattern],
-    principal: `${USER_PREFIX}${user}`,
-    host,
-    operation: OPERATIONS[operation],
-    permissionType: ALLOW,
-  }));
-  await sendCreations(broker, [...managedUsers.map(markerAcl), ...toCreate]);
+  await createNamedAcls(broker, [...forHost(MANAGED_MARKER.host, managedUsers.map(markerOf)), ...forHost(host, managedAcls)]);
 }
 
 const codeOf = (table: Readonly<Record<string, number>>, name: string): number => table[name] ?? Number(/\d+/.exec(name)?.[0] ?? 0);
 
-export const createNamedAcls = (broker: BrokerClient, acls: readonly Acl[]): Promise<void> =>
-  sendCreations(
-    broker,
-    acls.map(({ principal, host, resourceName, ...names }) => ({
-      principal,
-      host,
-      resourceName,
-      resourceType: codeOf(CODE_NAMES.resourceType, names.resourceType),
-      resourcePatternType: codeOf(CODE_NAMES.patternType, names.patternType),
-      operation: codeOf(CODE_NAMES.operation, names.operation),
-      permissionType: codeOf(CODE_NAMES.permission, names.permission),
-    })),
-  );
-
-async function sendCreations(
-  broker: BrokerClient,
-  creations: readonly (Omit<ProtocolAcl, 'patternType'> & { readonly resourcePatternType: number })[],
-): Promise<void> {
-  const { results } = await broker.send(createCall, { creations: creations.map((creation) => ({ ...creation })) });
+export async function createNamedAcls(broker: BrokerClient, acls: readonly Acl[]): Promise<void> {
+  const creations = acls.map(({ principal, host, resourceName, ...names }) => ({
+    principal,
+    host,
+    resourceName,
+    resourceType: codeOf(CODES.resourceType, names.resourceType),
+    resourcePatternType: codeOf(CODES.patternType, names.patternType),
+    operation: codeOf(CODES.operation, names.operation),
+    permissionType: codeOf(CODES.permission, names.permission),
+  }));
+  const { results } = await broker.send(createCall, { creations });
   for (const [i, result] of results.entries())
     throwOnErrorCode(broker, `Could not create an ACL for ${creations[i]?.principal ?? ''}`, result);
 }
@@ -215,20 +184,8 @@ async function sendCreations(
 const deleteCall = defineKafkaApiCall('DeleteAcls', { filters: structArray(filter) }, { filterResults: structArray(ERROR_FIELDS) });
 
 /** Deletes exact matches only. A missing ACL is not an error. */
-export async function deleteAcls(broker: BrokerClient, managedAcls: readonly ManagedAcl[], host = ANY_HOST): Promise<void> {
-  const filters = managedAcls.map(({ user, operation, on, name, pattern }) => ({
-    resourceTypeFilter: RESOURCES[on],
-    resourceNameFilter: name,
-    patternTypeFilter: PATTERNS[pattern],
-    principalFilter: `${USER_PREFIX}${user}`,
-    hostFilter: host,
-    operation: OPERATIONS[operation],
-    permissionType: ALLOW,
-  }));
-  const { filterResults } = await broker.send(deleteCall, { filters });
-  for (const [i, result] of filterResults.entries())
-    throwOnErrorCode(broker, `Could not delete an ACL of ${filters[i]?.principalFilter ?? ''}`, result);
-}
+export const deleteAcls = (broker: BrokerClient, managedAcls: readonly ManagedAcl[], host = ANY_HOST): Promise<void> =>
+  deleteNamedAcls(broker, forHost(host, managedAcls));
 
 /** Creates before deleting, so that a client never loses access while one ACL replaces another. */
 export async function applyAclChanges(broker: BrokerClient, changes: readonly AclChange[]): Promise<void> {
@@ -240,11 +197,7 @@ export async function applyAclChanges(broker: BrokerClient, changes: readonly Ac
   // A record is created first and deleted last, so that no interruption leaves an ACL without it.
   if (toRecord.length > 0) await createAcls(broker, toRecord, [], MANAGED_MARKER.host);
   if (toCreate.length + managedUsers.length > 0) await createAcls(broker, toCreate, managedUsers);
-  const oldMarkers = changes.flatMap(({ user, previousOwner: owner }): readonly ManagedAcl[] =>
-    owner === undefined
-      ? []
-      : [{ user, operation: 'describe', on: 'group', name: markerAcl({ user, owner }).resourceName, pattern: 'exactly' }],
-  );
+  const oldMarkers = changes.flatMap(({ user, previousOwner: owner }) => (owner === undefined ? [] : [markerOf({ user, owner })]));
   if (oldMarkers.length > 0) await deleteAcls(broker, oldMarkers, MANAGED_MARKER.host);
   if (toDelete.length > 0) await deleteAcls(broker, toDelete);
   if (toForget.length > 0) await deleteAcls(broker, toForget, MANAGED_MARKER.host);
@@ -259,13 +212,13 @@ export async function deleteUserAcls(broker: BrokerClient, user: string): Promis
 
 export async function deleteNamedAcls(broker: BrokerClient, acls: readonly Acl[]): Promise<void> {
   const filters = acls.map((one) => ({
-    resourceTypeFilter: codeOf(CODE_NAMES.resourceType, one.resourceType),
+    resourceTypeFilter: codeOf(CODES.resourceType, one.resourceType),
     resourceNameFilter: one.resourceName,
-    patternTypeFilter: codeOf(CODE_NAMES.patternType, one.patternType),
+    patternTypeFilter: codeOf(CODES.patternType, one.patternType),
     principalFilter: one.principal,
     hostFilter: one.host,
-    operation: codeOf(CODE_NAMES.operation, one.operation),
-    permissionType: codeOf(CODE_NAMES.permission, one.permission),
+    operation: codeOf(CODES.operation, one.operation),
+    permissionType: codeOf(CODES.permission, one.permission),
   }));
   const { filterResults } = await broker.send(deleteCall, { filters });
   for (const [i, result] of filterResults.entries())
