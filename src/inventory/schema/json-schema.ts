@@ -4,6 +4,8 @@ import type { ComponentSpec } from '../../model/component.js';
 import { inventorySchema } from './schema.js';
 
 export interface JsonSchema {
+  readonly description?: string;
+  readonly default?: unknown;
   readonly properties?: Readonly<Record<string, JsonSchema>>;
   readonly items?: JsonSchema;
   readonly anyOf?: readonly JsonSchema[];
@@ -18,14 +20,41 @@ export function inventoryJsonSchema(specs: readonly ComponentSpec[]): JsonSchema
   return schema;
 }
 
-/** An editor sees one file at a time, and another file may have any key except the name of a list entry. */
-export const editorSchemaText = (specs: readonly ComponentSpec[]): string =>
-  `${JSON.stringify(inventoryJsonSchema(specs), withOnlyNameRequired, 2)}\n`;
+/** The text of inventory/schema.json. An object without a nested one takes one line. */
+export function editorSchemaText(specs: readonly ComponentSpec[]): string {
+  const schema = inventoryJsonSchema(specs);
+  const { $defs, references } = sharedConfigsOf(schema);
+  const text = JSON.stringify({ ...schema, $defs }, (key, value: unknown) => references.get(value) ?? withOnlyNameRequired(key, value), 2);
+  return `${text.replaceAll(/\{\n[^{}]*\}/g, (leaf) => leaf.replaceAll(/\n */g, ' '))}\n`;
+}
 
+/** A section has the same `config` keys at the top level as for a host. Only the former has defaults. */
+function sharedConfigsOf(schema: JsonSchema): { readonly $defs: object; readonly references: ReadonlyMap<unknown, object> } {
+  const $defs: Record<string, JsonSchema> = {};
+  const references = new Map<unknown, object>();
+  for (const section of validKeysAt(schema, [])) {
+    const [[topLevel], [ofHost]] = [schemasAt(schema, [section, 'config']), schemasAt(schema, ['hosts', 0, section, 'config'])];
+    if (topLevel === undefined || ofHost === undefined) continue;
+    $defs[`${section}Config`] = { ...ofHost };
+    const reference = { $ref: `#/$defs/${section}Config` };
+    const defaults = Object.entries(topLevel.properties ?? {}).flatMap(([key, { default: value }]) =>
+      value === undefined ? [] : [[key, { default: value }] as const],
+    );
+    references.set(ofHost, reference);
+    // Draft 7 ignores the siblings of `$ref`.
+    references.set(topLevel, { description: topLevel.description, allOf: [reference], properties: Object.fromEntries(defaults) });
+  }
+  return { $defs, references };
+}
+
+/** An editor sees one file at a time, and another file may have any key except the name of a list entry. */
 const withOnlyNameRequired = (key: string, value: unknown): unknown =>
   key !== 'required' || !Array.isArray(value) ? value : value.includes('name') ? ['name'] : undefined;
 
-export function validKeysAt(schema: JsonSchema, path: readonly PropertyKey[]): readonly string[] {
+export const validKeysAt = (schema: JsonSchema, path: readonly PropertyKey[]): readonly string[] =>
+  schemasAt(schema, path).flatMap(({ properties = {} }) => Object.keys(properties));
+
+function schemasAt(schema: JsonSchema, path: readonly PropertyKey[]): readonly JsonSchema[] {
   let level: readonly JsonSchema[] = [schema];
   for (const part of path) {
     level = level.flatMap((schema) => {
@@ -33,5 +62,5 @@ export function validKeysAt(schema: JsonSchema, path: readonly PropertyKey[]): r
       return next === undefined ? [] : [next, ...(next.anyOf ?? [])];
     });
   }
-  return level.flatMap((schema) => Object.keys(schema.properties ?? {}));
+  return level;
 }

@@ -10,6 +10,7 @@ import { zookeeperConfigKeys } from '../../../../src/kafka/zk/zookeeper/keys.js'
 import { editorSchemaText, inventoryJsonSchema, validKeysAt } from '../../../../src/inventory/schema/json-schema.js';
 import { validateConfigValue } from '../../../../src/inventory/rules/values.js';
 import type { Instance } from '../../../../src/model/component.js';
+import { isObject } from '../../../../src/util/json.js';
 import { parse } from '../read.js';
 
 const root = (path: string): string => fileURLToPath(new URL(`../../../../${path}`, import.meta.url));
@@ -17,6 +18,20 @@ const root = (path: string): string => fileURLToPath(new URL(`../../../../${path
 describe('generated files are up to date ("npm run schema" writes them)', () => {
   it('inventory/schema.json', () => {
     expect(readFileSync(root('inventory/schema.json'), 'utf8')).toBe(editorSchemaText(componentSpecs));
+  });
+
+  it('inventory/schema.json has the rules of the full schema, once its references are resolved', () => {
+    const { $defs, ...shared } = JSON.parse(editorSchemaText(componentSpecs)) as { readonly $defs: Readonly<Record<string, unknown>> };
+    const resolve = (value: unknown): unknown => {
+      if (!isObject(value)) return value;
+      const { $ref, allOf } = value;
+      if (typeof $ref === 'string') return $defs[$ref.replace('#/$defs/', '')];
+      return Array.isArray(allOf) && JSON.stringify(allOf).includes('$ref') ? resolve(allOf[0]) : value;
+    };
+    const rulesOf = (schema: object): unknown =>
+      JSON.parse(JSON.stringify(schema, (key, value: unknown) => (['default', 'required'].includes(key) ? undefined : resolve(value))));
+    expect(Object.keys($defs)).toContain('kafkaConfig');
+    expect(rulesOf(shared)).toEqual(rulesOf(inventoryJsonSchema(componentSpecs)));
   });
 
   it('docs/reference/inventory.md and docs/reference/kafka-configs.md', async () => {
