@@ -2,7 +2,7 @@
 import { AppError, errorReasonOf, toAppError } from '../errors/app-error.js';
 import type { ComponentName } from '../model/cluster.js';
 import type { Action, ReadinessGateRef, Revert, Stage } from '../model/plan/action.js';
-import { applicationNameOf, isApplication } from '../model/queries/applications.js';
+import { shortNameOf } from '../model/queries/applications.js';
 import { placedInstancesOf } from '../model/queries/instances.js';
 import type { ApplyContext } from './context.js';
 import { waitForReadinessGate, waitUntilSafeToStop } from './gates.js';
@@ -10,8 +10,7 @@ import type { ActionResultCollector } from './ledger.js';
 import { runActions } from './run-actions.js';
 import { interruptedRunError } from './wait.js';
 
-const namesOf = (components: readonly ComponentName[]): string =>
-  components.map((component) => (isApplication(component) ? applicationNameOf(component) : component)).join(', ');
+const namesOf = (components: readonly ComponentName[]): string => components.map(shortNameOf).join(', ');
 
 /** @throws AppError once all have ended: that of the failed component, or ACTIONS_FAILED with a cause for each */
 export async function applyIndependently(stage: Stage, context: ApplyContext, ledger: ActionResultCollector): Promise<true> {

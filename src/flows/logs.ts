@@ -3,7 +3,6 @@ import { loadRemoteScript } from '../hosts/session/scripts.js';
 import { AppError, errorMessageOf } from '../errors/app-error.js';
 import { loadInventory } from '../inventory/load.js';
 import type { HostName } from '../model/cluster.js';
-import { isApplication } from '../model/queries/applications.js';
 import type { PlacedInstance } from '../model/resolved.js';
 import type { HostSession } from '../model/session.js';
 import { withConnections, type HostConnections } from '../run/connections.js';
@@ -15,6 +14,7 @@ import { formatLocalTime } from '../util/local-time.js';
 import { maskSparkSecrets } from '../util/spark-secret.js';
 import { pluralize } from '../util/text.js';
 import { relocateFeatureRoles } from '../registry/plan.js';
+import { componentSpecOf } from '../registry/specs.js';
 import { parseSinceFlag } from './history.js';
 import { LogLineSplitter } from './logs/lines.js';
 import { readUtcOffsetMs, searchLog, type FoundLine, type LogQuery } from './logs/search.js';
@@ -156,7 +156,7 @@ async function searchAll(
       for (const [i, path] of layout.service.logs.entries())
         try {
           const { component } = instance;
-          const log = { path, utcOffsetMs, hasEntries: path.endsWith('.log') && !isApplication(component) };
+          const log = { path, utcOffsetMs, hasEntries: path.endsWith('.log') && componentSpecOf(component).hasPlainLog !== true };
           const { lines, oldest } = await searchLog(session, log, extended);
           found = [...found, ...lines.map((line) => ({ ...line, host, component }))].sort(byTime).slice(-extended.count);
           if (i === 0 && oldest !== null) starts.push({ host, component, time: oldest });

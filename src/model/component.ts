@@ -10,6 +10,8 @@ export interface InventorySectionDefaults {
   /** The section's key: `kafka`. */
   readonly key: string;
   readonly heap: string;
+  /** The key that sets it, if that is not `heap`. */
+  readonly heapKey?: string;
   readonly ports: Readonly<Record<string, number>>;
   /**
    * Default data directories; `<home>` is the host's `home`. Keys in `configDirs` are set under `config:`, others in the section itself.
@@ -123,6 +125,8 @@ export interface ComponentSpec {
   readonly keys: ConfigKeyTable;
   /** Names of the directories, under the host's `home` path, that the component's software is unpacked into. */
   softwareDirs(software: SoftwareVersions): readonly string[];
+  /** Set if its log has a program's own output, whose lines do not form Log4j entries. */
+  readonly hasPlainLog?: true;
   readonly minJava: number;
   /** Gives a version if the release is known to fail on later ones. */
   readonly maxJava?: (software: Cluster['software']) => number | undefined;

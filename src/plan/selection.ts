@@ -6,7 +6,7 @@ import type { ComponentName } from '../model/cluster.js';
 import type { Layout } from '../model/component.js';
 import type { FactsByHost, HostFacts } from '../model/facts.js';
 import type { Action, Plan } from '../model/plan/action.js';
-import { applicationNameOf, isApplication } from '../model/queries/applications.js';
+import { shortNameOf } from '../model/queries/applications.js';
 import { placedInstancesOf } from '../model/queries/instances.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { isServiceActive } from '../service-files/actions.js';
@@ -34,12 +34,10 @@ export function planSelectedLaunch(
     ...[...facts.values()].flatMap((host) => sharedChanges(actions, others, host)),
   ];
   if (obstacles.length === 0) return { ...plan, refusals: [] };
-  const problem = `Cannot launch only ${formatList(only.map(nameOf))}: ${obstacles.join('; ')}.`;
+  const problem = `Cannot launch only ${formatList(only.map(shortNameOf))}: ${obstacles.join('; ')}.`;
   const todo = ['Run "fams-ops launch" without names, which updates them together. "fams-ops launch --plan" shows what it restarts.'];
   return { ...plan, refusals: refusal('RISK_REFUSED', problem, { todo }) };
 }
-
-const nameOf = (component: ComponentName): string => (isApplication(component) ? applicationNameOf(component) : component);
 
 /** A driver cannot use a master or a worker that has another version, address or secret. */
 function outdatedServices(needed: ResolvedCluster, facts: FactsByHost): readonly string[] {
@@ -60,7 +58,7 @@ function sharedChanges(actions: readonly Action[], others: ResolvedCluster, host
     });
   if (affected.length === 0) return [];
   const files = formatList([...new Set(affected.map(({ path }) => basename(path)))], 3);
-  const users = formatList([...new Set(affected.map(({ component }) => nameOf(component)))]);
+  const users = formatList([...new Set(affected.map(({ component }) => shortNameOf(component)))]);
   return [`on ${host.host}, that would change files that are shared with ${users} (${files})`];
 }
 

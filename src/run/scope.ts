@@ -4,7 +4,7 @@ import { nearestName } from '../errors/nearest.js';
 import type { Action, ReadinessGateRef, Stage } from '../model/plan/action.js';
 import type { Cluster, ComponentName } from '../model/cluster.js';
 import type { Instance } from '../model/component.js';
-import { applicationComponentOf, applicationNameOf, isApplication } from '../model/queries/applications.js';
+import { applicationComponentOf, shortNameOf } from '../model/queries/applications.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { hostsNeededBy } from '../plan/selection-filter.js';
 import type { UnreachableHostPolicy } from './connections.js';
@@ -15,11 +15,10 @@ export function requireHostsInInventory(cluster: Cluster, limit: readonly string
 }
 
 export function requireKnownComponents(resolved: ResolvedCluster, names: readonly string[]): void {
-  const short = (name: string): string => (isApplication(name) ? applicationNameOf(name) : name);
   refuseUnknown(
     'component',
     names.filter((name) => !resolved.components.some((component) => component === name)),
-    resolved.components.map(short),
+    resolved.components.map(shortNameOf),
   );
 }
 

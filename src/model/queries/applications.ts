@@ -14,5 +14,8 @@ export const isApplication = (component: string): component is ApplicationCompon
 
 export const applicationNameOf = (component: string): string => component.slice(PREFIX.length);
 
+/** The name that users type: an application's has no prefix. */
+export const shortNameOf = (component: string): string => (isApplication(component) ? applicationNameOf(component) : component);
+
 export const matchesComponent = (pattern: string, component: ComponentName): boolean =>
   pattern === component || (pattern === ANY_APPLICATION && isApplication(component));

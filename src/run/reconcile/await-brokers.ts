@@ -7,7 +7,6 @@ import type { ReadinessGateRef } from '../../model/plan/action.js';
 import { gatesForStartingServices } from '../../plan/readiness-gates.js';
 import type { ClusterObservation, ObservationWithReadCache } from '../observe.js';
 import type { Run } from '../run.js';
-import { isApplication } from '../../model/queries/applications.js';
 
 const COMMANDS_NEEDING_BROKERS: readonly string[] = ['launch', 'replace', 'drain', 'rebalance'];
 
@@ -41,7 +40,7 @@ const IGNORED_GATE_ERRORS: readonly string[] = ['GATE_TIMEOUT', 'SERVICE_FAILED'
 
 /** Readiness check for the starting brokers; undefined if there are none, or they cannot register because the quorum is down. */
 function startingBrokers(observation: ClusterObservation): ReadinessGateRef | undefined {
-  const starting = gatesForStartingServices(observation).filter(({ component }) => !isApplication(component));
+  const starting = gatesForStartingServices(observation);
   const quorum = quorumComponent(observation.resolved.specs);
   const canRegister = observation.metadata.ok || starting.some(({ component }) => component === quorum);
   return canRegister ? starting.find(({ component }) => component === KAFKA_COMPONENT) : undefined;

@@ -19,7 +19,7 @@ import { isApplication } from '../../model/queries/applications.js';
 import type { Unprovisioned } from '../../model/unprovisioned.js';
 import { formatList, pluralize } from '../../util/text.js';
 import { allDamagedFiles, failureCauseOf, isListening } from '../../plan/repair/damage.js';
-import { deployCommandOf } from '../../registry/specs.js';
+import { componentSpecOf, deployCommandOf } from '../../registry/specs.js';
 import type { Finding, FindingOutcome, Remedy } from '../../model/check.js';
 import type { ImpactKind } from '../../model/impact.js';
 import type { FactsByHost, HostFacts, ServiceFacts } from '../../model/facts.js';
@@ -124,7 +124,7 @@ const ranOutOfHeap = ({ lastExit = '' }: Pick<ServiceFacts, 'lastExit'>): boolea
   /OutOfMemoryError: (Java heap space|GC overhead)/.test(lastExit);
 
 const heapRemedy = ({ instance: { component, settings } }: PlacedInstance): Remedy =>
-  remedy`Raise the ${isApplication(component) ? 'memory' : 'heap'} of ${component} in the inventory (it is ${settings.heap}), then run ${conditional(ops[deployCommandOf(component)])}.`;
+  remedy`Raise the ${componentSpecOf(component).section.heapKey ?? 'heap'} of ${component} in the inventory (it is ${settings.heap}), then run ${conditional(ops[deployCommandOf(component)])}.`;
 
 function judgeService(placed: PlacedInstance, host: HostFacts, limits: typeof LIMITS): Finding {
   const { instance, layout } = placed;
