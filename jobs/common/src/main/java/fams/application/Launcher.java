@@ -58,7 +58,7 @@ public final class Launcher {
   private volatile String writtenFiles;
   volatile String fileElsewhere;
 
-  private Launcher(LaunchSettings settings) throws Exception {
+  Launcher(LaunchSettings settings) throws Exception {
     this.settings = settings;
     List<String> values = new ArrayList<>();
     for (String name : settings.list("secret")) values.add(System.getenv(name));
@@ -129,10 +129,14 @@ public final class Launcher {
     if (program.killReason != null) fail(program.killReason, program.tail.text());
     say("the program has exited with status " + code);
     if (status.recordReportedFailure(program.tail.text())) System.exit(code == 0 ? EXIT_FAILED : code);
-    // The output of a program that was ended from outside says nothing about it.
-    if (code != EXIT_KILLED && code != EXIT_TERMINATED && (code != 0 || !settings.get("restart").isEmpty()))
+    if (isOwnFailure(code, !settings.get("restart").isEmpty()))
       status.recordFailure(program.tail.cause().isEmpty() ? "exit code " + code + " without any output" : program.tail.cause(), program.tail.text());
     System.exit(code);
+  }
+
+  /** The output of a program that was ended from outside says nothing about it. */
+  static boolean isOwnFailure(int exitCode, boolean mustKeepRunning) {
+    return exitCode == 0 ? mustKeepRunning : exitCode != EXIT_KILLED && exitCode != EXIT_TERMINATED;
   }
 
   private void awaitNextRun() throws InterruptedException, IOException {
@@ -194,12 +198,16 @@ public final class Launcher {
 
   private void writeState() {
     Hold reason = clearance.hold;
-    boolean isHeld = reason != null && (startedNs == 0 || reason.cause != Hold.Cause.UNAVAILABLE);
-    status.write(isHeld ? "held" : isStopping ? "stopping" : isWaiting ? "waiting" : isReady ? "running" : "starting", reason, state -> {
+    status.write(isHeld(reason, startedNs != 0) ? "held" : isStopping ? "stopping" : isWaiting ? "waiting" : isReady ? "running" : "starting", reason, state -> {
       if (startedNs != 0 && settings.usesSpark()) state.put("appId", JobWatch.appId()).put("webUrl", generation.webUrl());
       if (schedule != null) state.raw("schedule", schedule.describe().toString());
       workload.describe(state.put("changedFile", changedFile).raw("written", writtenFiles).raw("resources", resources.describe()));
     });
+  }
+
+  /** An application that has started goes on through an outage of Kafka or the storage. */
+  static boolean isHeld(Hold hold, boolean hasStarted) {
+    return hold != null && (!hasStarted || hold.cause != Hold.Cause.UNAVAILABLE);
   }
 
   private void stop() {
@@ -240,15 +248,20 @@ public final class Launcher {
     quietly(clearance.hold == null ? clearance::markState : clearance::noteFiles);
     findChangedFile();
     writeState();
-    // A failure during an outage of Kafka or the storage says nothing about a new version.
-    if (clearance.hold != null) quietly(versions::cancelTrial);
-    else if (workload.phase() == Workload.Phase.PROVEN) quietly(versions::markProven);
-    else if (workload.hasFailedAfterProgress()) quietly(versions::cancelTrial);
+    concludeTrial(versions, clearance.hold, workload);
     try {
       Thread.sleep(Math.max(0, MIN_UPTIME_MS - ManagementFactory.getRuntimeMXBean().getUptime()));
     } catch (InterruptedException e) {
       // This thread is never interrupted.
     }
+  }
+
+  /** At an exit that nobody asked for. A trial that stays counts against the version. */
+  static void concludeTrial(Versions versions, Hold hold, Workload workload) {
+    // A failure during an outage of Kafka or the storage says nothing about a new version.
+    if (hold != null) quietly(versions::cancelTrial);
+    else if (workload.phase() == Workload.Phase.PROVEN) quietly(versions::markProven);
+    else if (workload.hasFailedAfterProgress()) quietly(versions::cancelTrial);
   }
 
   static void say(String message) {

@@ -4,6 +4,8 @@ import fams.streaming.Json;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -39,6 +41,17 @@ final class Queries implements Workload {
   private volatile List<String> unused = List.of();
   private volatile long lastStartMs;
   private volatile boolean isDraining;
+
+  /** What decides the phase of the application. */
+  interface Progress {
+    boolean isActive();
+
+    boolean isReady();
+
+    boolean hasProcessedRows();
+
+    boolean hasFailed();
+  }
 
   private Queries(Launcher launcher) throws IOException {
     this.launcher = launcher;
@@ -137,9 +150,7 @@ final class Queries implements Workload {
     lastStartMs = Launcher.workingMs();
     queries.values().removeIf(other -> !other.execution.isActive() && other.hasTemporaryCheckpoint());
     queries.put(query.root.toUri().getPath(), query);
-    String shared = launcher.settings.get("sharedDirectory");
-    boolean isShared = !"file".equals(query.root.toUri().getScheme()) || !shared.isEmpty() && query.root.toUri().getPath().startsWith(shared + "/");
-    if (launcher.settings.runsOnCluster() && !isShared && !query.hasTemporaryCheckpoint())
+    if (launcher.settings.runsOnCluster() && !isShared(query.root.toUri(), launcher.settings.get("sharedDirectory")) && !query.hasTemporaryCheckpoint())
       launcher.fail("the checkpoint " + query.root + " is on the local disk of each host. Set checkpointLocation to $FAMS_OPS_CHECKPOINT or a directory below it, and move its files there", "");
     require(query, () -> {
       records.requireIntact(query, report.lastBatchOf(query.id()));
@@ -150,6 +161,11 @@ final class Queries implements Workload {
     });
     query.isCleared = true;
     if (isDraining) park(query);
+  }
+
+  /** Whether all hosts see the same files there. @param sharedDirectory empty if there is none */
+  static boolean isShared(URI checkpoint, String sharedDirectory) {
+    return !"file".equals(checkpoint.getScheme()) || !sharedDirectory.isEmpty() && checkpoint.getPath().startsWith(sharedDirectory + "/");
   }
 
   /** Waits while Kafka is unavailable, and holds the application if its checkpoint fails the check. */
@@ -194,21 +210,29 @@ final class Queries implements Workload {
   }
 
   private List<Query> active() {
-    return queries.values().stream().filter(query -> query.execution.isActive()).toList();
+    return queries.values().stream().filter(Query::isActive).toList();
   }
 
   @Override
   public Phase phase() {
     if (queries.isEmpty()) return JobWatch.phase();
-    boolean hasFailed = queries.values().stream().anyMatch(query -> query.execution.exception().isDefined() && !query.hasProcessedRows);
-    if (hasFailed || Launcher.workingMs() - lastStartMs < GRACE_MS || !active().stream().allMatch(Query::isReady)) return Phase.STARTING;
-    return queries.values().stream().allMatch(query -> query.hasProcessedRows) ? Phase.PROVEN : Phase.READY;
+    return phaseOf(queries.values(), Launcher.workingMs() - lastStartMs);
+  }
+
+  static Phase phaseOf(Collection<? extends Progress> queries, long sinceLastStartMs) {
+    boolean hasFailedEarly = queries.stream().anyMatch(query -> query.hasFailed() && !query.hasProcessedRows());
+    if (hasFailedEarly || sinceLastStartMs < GRACE_MS || !queries.stream().filter(Progress::isActive).allMatch(Progress::isReady)) return Phase.STARTING;
+    return queries.stream().allMatch(Progress::hasProcessedRows) ? Phase.PROVEN : Phase.READY;
   }
 
   @Override
   public boolean hasFailedAfterProgress() {
-    List<Query> failed = queries.values().stream().filter(query -> query.execution.exception().isDefined()).toList();
-    return !failed.isEmpty() && failed.stream().allMatch(query -> query.hasProcessedRows);
+    return hasFailedAfterProgress(queries.values());
+  }
+
+  static boolean hasFailedAfterProgress(Collection<? extends Progress> queries) {
+    List<? extends Progress> failed = queries.stream().filter(Progress::hasFailed).toList();
+    return !failed.isEmpty() && failed.stream().allMatch(Progress::hasProcessedRows);
   }
 
   @Override

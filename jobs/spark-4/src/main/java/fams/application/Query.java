@@ -31,7 +31,7 @@ import org.apache.spark.sql.util.CaseInsensitiveStringMap;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** One run of a structured query. */
-final class Query {
+final class Query implements Queries.Progress {
   /** A real-time batch lasts minutes, and processes records from its start. */
   private static final long REAL_TIME_READY_MS = 15_000;
   private static final String SERVERS = "kafka.bootstrap.servers";
@@ -170,12 +170,28 @@ final class Query {
   }
 
   /** A first batch without rows proves nothing while another, with rows, follows at once. */
-  boolean isReady() {
+  @Override
+  public boolean isReady() {
     StreamingQueryStatus status = execution.status();
     boolean isIdle = !status.isDataAvailable() && status.message().startsWith("Waiting for");
     hasBeenReady |= hasProcessedRows || isIdle || committedAtMs > 0 && (logsOffsetsLast() || status.message().equals("Waiting for next trigger"));
     hasBeenReady |= logsOffsetsLast() && isCleared && status.isDataAvailable() && Launcher.workingMs() - startedMs >= REAL_TIME_READY_MS;
     return hasBeenReady;
+  }
+
+  @Override
+  public boolean isActive() {
+    return execution.isActive();
+  }
+
+  @Override
+  public boolean hasProcessedRows() {
+    return hasProcessedRows;
+  }
+
+  @Override
+  public boolean hasFailed() {
+    return execution.exception().isDefined();
   }
 
   /** The next offsets to read after the last committed batch, or else the starting offsets, of all Kafka sources. */
