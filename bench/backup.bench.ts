@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, it } from 'vitest';
 import { bedAvailable, startBed, type Bed } from '../test/support/bed/bed.js';
 import { Fams } from '../test/support/bed/fams.js';
-import { adminKcatFlags } from '../test/support/clients/kafka-4-client.js';
+import { kcatCommandOf } from '../test/support/clients/kafka-4-client.js';
 import { softwareJars } from '../test/support/clients/kafka-jars.js';
-import { GENERATIONS, KAFKA_4 } from '../test/support/bed/streaming-generations.js';
+import { GENERATIONS } from '../test/support/bed/streaming-generations.js';
 import { printFigures, runInterleaved, type Contender } from './figures.js';
 import { withOpenSsh, assertExitCode } from './fresh-hosts.js';
 
@@ -74,12 +74,7 @@ describe.skipIf(!available.ok).each(GENERATIONS)('backup and restore with $name'
       `kafka: { version: ${generation.kafka.version}, config: { log.segment.delete.delay.ms: 0 } }\nstreaming: false\ntopics: [${topics}]`,
     );
     await fams.run('provision');
-    kcat = [
-      'kcat',
-      ...(generation === KAFKA_4
-        ? ['-b', `${bed.address(1)}:9094`, ...(await adminKcatFlags(bed))]
-        : ['-b', `${bed.address(1)}:9092`, ...generation.kcat]),
-    ];
+    kcat = await kcatCommandOf(bed, generation);
     await shell('head -c "$1" /dev/urandom | base64 -w 200 >records', String(RECORDS * 150));
     await produce('source');
   }, 3_600_000);

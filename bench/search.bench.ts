@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bedAvailable, startBed, type Bed } from '../test/support/bed/bed.js';
 import { Fams } from '../test/support/bed/fams.js';
 import { GENERATIONS, KAFKA_4 } from '../test/support/bed/streaming-generations.js';
-import { adminKcatFlags } from '../test/support/clients/kafka-4-client.js';
+import { kcatCommandOf } from '../test/support/clients/kafka-4-client.js';
 import { softwareJars } from '../test/support/clients/kafka-jars.js';
 import { printFigures, runInterleaved } from './figures.js';
 
@@ -52,12 +52,7 @@ describe.skipIf(!available.ok).each(GENERATIONS)('a search with $name', (generat
     const topics = codecs.map((name) => `{ name: ${name}, partitions: 1 }`).join(', ');
     await fams.write([1], `kafka: { version: ${generation.kafka.version} }\nstreaming: false\ntopics: [${topics}]`);
     await fams.run('provision');
-    kcat = [
-      'kcat',
-      ...(generation === KAFKA_4
-        ? ['-b', `${bed.address(1)}:9094`, ...(await adminKcatFlags(bed))]
-        : ['-b', `${bed.address(1)}:9092`, ...generation.kcat]),
-    ];
+    kcat = await kcatCommandOf(bed, generation);
     await writeOrders(join(bed.home, 'records'));
   }, 3_600_000);
   afterAll(() => bed.stop());

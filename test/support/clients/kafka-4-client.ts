@@ -2,6 +2,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Bed } from '../bed/bed.js';
+import { KAFKA_4, type StreamingGeneration } from '../bed/streaming-generations.js';
 
 /** Copies the CA certificate, and the key and certificate of fams-ops, to the operator's side. @returns their paths */
 export async function clientCertificate(bed: Bed, cluster = 'fams', host = 1): Promise<{ readonly ca: string; readonly own: string }> {
@@ -21,6 +22,12 @@ export async function adminKcatFlags(bed: Bed, cluster = 'fams', host = 1): Prom
   await clientCertificate(bed, cluster, host);
   return adminFlags(bed);
 }
+
+/** kcat with full access to the first broker, on either generation. */
+export const kcatCommandOf = async (bed: Bed, generation: StreamingGeneration): Promise<readonly string[]> =>
+  generation === KAFKA_4
+    ? ['kcat', '-b', `${bed.address(1)}:9094`, ...(await adminKcatFlags(bed))]
+    : ['kcat', '-b', `${bed.address(1)}:9092`, ...generation.kcat];
 
 /** As `adminKcatFlags`, but usable only after `clientCertificate`. */
 export function adminFlags(bed: Bed): readonly string[] {
