@@ -1,6 +1,6 @@
 // connect.records: no connector has lost a record.
 import { pluralize } from '../../../util/text.js';
-import { check, CLUSTER_FINDING_TARGET, ok, okFindingWithAdvice, ops, remedy, warn } from '../../../model/checks/check.js';
+import { check, CLUSTER_FINDING_TARGET, ok, ops, remedy, unknown, warn } from '../../../model/checks/check.js';
 import { activitiesOf, countRejections, judgeRejections, REJECTION_LIMITS } from './health/rejections.js';
 import { connectorsSource } from '../live/sources.js';
 import { CONNECT } from '../model/names.js';
@@ -18,19 +18,14 @@ export const connectRecords = check({
     'the dead letter topic is a warning for droppedSeconds. Dead-lettered records are only counted, unless a task has sent ' +
     'deadLettersInARow of them without delivering one. The workers keep the counts until the connector is removed.',
   judge: ({ state }, _resolved, _placed, limits) => {
+    const isUnread = state.activity.size > 0 && [...state.activity.values()].every((read) => !read.ok);
     const findings = state.connectors.map((connector) => {
       const target = `connector ${connector.name}`;
       const activities = activitiesOf(connector.name, state);
       const { dropped, deadLettered } = countRejections(activities);
       const problem = judgeRejections(connector, activities, limits);
       if (problem !== null) return warn(target, dropped, problem.message, problem.fix);
-      if (dropped === null || deadLettered === null)
-        return okFindingWithAdvice(
-          target,
-          null,
-          'its worker does not count bad records yet',
-          remedy`Run ${ops.provision} to update the workers.`,
-        );
+      if (isUnread) return unknown(target, 'no worker reports its skipped records', remedy`See ${ops.logs(CONNECT)}.`);
       const earlier = dropped === 0 ? 'has lost no record' : `lost ${pluralize(dropped, 'record')} earlier`;
       return ok(target, dropped, deadLettered === 0 ? earlier : `${earlier}, and has dead-lettered ${deadLettered}`);
     });
