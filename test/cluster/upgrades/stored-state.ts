@@ -1,4 +1,4 @@
-// A cluster of an earlier release keeps its records, its published hot list and its backup, and on Kafka 4 the state of a running application.
+// A cluster of an earlier release keeps its records, its published hot list, its backup, and the state of its applications and monitor.
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
@@ -90,15 +90,16 @@ function tests({ bed, generation, fams, faults, kcat }: TestCluster, upgrade: Up
     await faults.adminTool(1, 'kafka-delete-records.sh', '--offset-json-file', '/tmp/expire.json');
   });
 
-  it.runIf(isExtended)("the earlier release's monitor reports a stopped program", async () => {
-    await ledger.expectStarts('first');
-    await release.succeed('stop', LEDGER.name);
-    const posts = await monitor.run(release, () => monitor.observer.waitForAlert(PATIENCE.timeout));
-    incidents = posts.flatMap((post) => post.incidents.map(({ id }) => id));
-    expect(posts.map(({ title }) => title)).toEqual([expect.stringContaining(LEDGER.name)]);
-    await release.succeedDespite(LATE_BATCHES, 'start', LEDGER.name);
-    await ledger.expectStarts('first', 'first');
-  });
+  if (isExtended)
+    it("the earlier release's monitor reports a stopped program", async () => {
+      await ledger.expectStarts('first');
+      await release.succeed('stop', LEDGER.name);
+      const posts = await monitor.run(release, () => monitor.observer.waitForAlert(PATIENCE.timeout));
+      incidents = posts.flatMap((post) => post.incidents.map(({ id }) => id));
+      expect(posts.map(({ title }) => title)).toEqual([expect.stringContaining(LEDGER.name)]);
+      await release.succeedDespite(LATE_BATCHES, 'start', LEDGER.name);
+      await ledger.expectStarts('first', 'first');
+    });
 
   it('provision names the cost of flushing, and restarts only what the table lists', async () => {
     expect(JSON.stringify((await fams.run('plan')).result.warnings)).toContain('kafka.durability: replicate');
@@ -110,24 +111,27 @@ function tests({ bed, generation, fams, faults, kcat }: TestCluster, upgrade: Up
     await Promise.all([expectPublishedViews(), expectExactTotals()]);
   });
 
-  it.runIf(isExtended)('the program has restarted once with its files, which also survive an update', async () => {
-    await ledger.expectStarts('first', 'first', 'first');
-    ledger.write('second');
-    await fams.succeedDespite(LATE_BATCHES, 'launch', LEDGER.name);
-    await ledger.expectStarts('first', 'first', 'first', 'second');
-  });
+  if (isExtended)
+    it('the program has restarted once with its files, which also survive an update', async () => {
+      await ledger.expectStarts('first', 'first', 'first');
+      ledger.write('second');
+      await fams.succeedDespite(LATE_BATCHES, 'launch', LEDGER.name);
+      await ledger.expectStarts('first', 'first', 'first', 'second');
+    });
 
-  it.runIf(isExtended)('the monitor resolves the incident of the earlier release, and reports nothing else', async () => {
-    const posts = await monitor.run(fams, () => monitor.observer.waitForQuiet());
-    expect(posts.flatMap((post) => post.incidents)).toEqual(incidents.map((id) => ({ id, event: 'resolved' })));
-  });
+  if (isExtended)
+    it('the monitor resolves the incident of the earlier release, and reports nothing else', async () => {
+      const posts = await monitor.run(fams, () => monitor.observer.waitForQuiet());
+      expect(posts.flatMap((post) => post.incidents)).toEqual(incidents.map((id) => ({ id, event: 'resolved' })));
+    });
 
-  it.runIf(isExtended && hasApplication)("the application continues from the checkpoint in the earlier release's backup", async () => {
-    await fams.succeed('stop', TOTALS.name);
-    await fams.succeed('restore', backup, '--applications', TOTALS.name, '--yes');
-    await fams.succeedDespite(LATE_BATCHES, 'launch', TOTALS.name);
-    await expectExactTotals();
-  });
+  if (isExtended && hasApplication)
+    it("the application continues from the checkpoint in the earlier release's backup", async () => {
+      await fams.succeed('stop', TOTALS.name);
+      await fams.succeed('restore', backup, '--applications', TOTALS.name, '--yes');
+      await fams.succeedDespite(LATE_BATCHES, 'launch', TOTALS.name);
+      await expectExactTotals();
+    });
 
   it('the backup goes on, and restores the records of both releases', async () => {
     // The backup is partial, because it lacks the file that the program writes beside its code.
