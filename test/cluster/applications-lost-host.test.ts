@@ -102,6 +102,17 @@ describeGenerations('programs on a lost host', options, ({ bed, fams, kcat, faul
     await fams.succeed('verify', '--fast');
   });
 
+  it('make a backup partial if they write a file in the home directory, until it has moved', async () => {
+    const counter = (dir: string): string => `#!/bin/sh\nwhile :; do date +%s >"${dir}/state.txt"; sleep 1; done\n`;
+    writeBesideInventory(fams, 'billing.sh', counter('$HOME'));
+    await fams.succeed('launch', '--yes');
+    const missing = async (): Promise<readonly string[]> => (await fams.run('backup', join(bed.home, 'home'))).result.missing;
+    await expect.poll(missing, { timeout: 60_000 }).toEqual([expect.stringContaining('are not saved: /home/fams/state.txt.')]);
+    writeBesideInventory(fams, 'billing.sh', counter('$FAMS_OPS_CHECKPOINT'));
+    await fams.succeed('launch', '--yes');
+    await fams.succeed('backup', join(bed.home, 'home'));
+  });
+
   it('make a backup partial if they keep a database elsewhere, and need a confirmation for a new name', async () => {
     writeBesideInventory(fams, 'billing.sh', '#!/bin/sh\nexec sleep 86400 3<>/home/fams/billing.db 4>>/home/fams/output\n');
     await fams.succeed('launch', '--yes');

@@ -100,7 +100,7 @@ final class Clearance {
   private boolean hasState() throws IOException {
     if (isCache()) return false;
     if (settings.usesSpark()) return checkpoint.hasContent();
-    return launcher.fileElsewhere != null || hasFiles();
+    return launcher.fileElsewhere.path() != null || hasFiles();
   }
 
   private boolean guardsFiles() {

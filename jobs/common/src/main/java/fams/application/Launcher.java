@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +43,7 @@ public final class Launcher {
   final Generation generation;
   final Versions versions;
   final Clearance clearance;
+  final FileElsewhere fileElsewhere;
   private final Status status;
   private final Workload workload;
   private final Variables variables;
@@ -56,7 +56,6 @@ public final class Launcher {
   private volatile boolean isWaiting;
   private volatile String changedFile;
   private volatile String writtenFiles;
-  volatile String fileElsewhere;
 
   Launcher(LaunchSettings settings) throws Exception {
     this.settings = settings;
@@ -72,6 +71,7 @@ public final class Launcher {
     generation = new Generation(settings);
     checkpoint = new Checkpoint(generation.storageAt(settings.get("checkpoint")), settings.get("checkpoint"), settings.get("address"), settings.runFile("checkpoint"));
     processes = new Processes("FAMS_OPS_TRACEBACK=" + System.getenv("FAMS_OPS_TRACEBACK"), settings.usesSpark());
+    fileElsewhere = new FileElsewhere(settings, versions.current(), processes, Paths.get(System.getenv().getOrDefault("HOME", System.getProperty("user.home"))));
     resources = new Resources(this, processes);
     workload = settings.usesSpark() ? generation.sparkWorkload(this) : new ChildProgram(settings, log, generation.assignment(), versions);
     variables = new Variables(settings, System.getenv());
@@ -186,14 +186,8 @@ public final class Launcher {
   }
 
   private void findWrittenFiles() {
-    if (!settings.usesSpark() && fileElsewhere == null) quietly(this::findFileElsewhere);
-    quietly(() -> writtenFiles = WrittenFiles.describe(settings.version(), fileElsewhere));
-  }
-
-  /** The parent of the run directory is the cluster's, with the code, the logs and the working directory. */
-  private void findFileElsewhere() throws IOException {
-    Path base = Paths.get(settings.get("run")).getParent().getParent();
-    fileElsewhere = OpenFiles.findOutside(Arrays.asList(base, Paths.get(checkpoint.location()), Paths.get(settings.get("workingDirectory"))), processes.list());
+    if (!settings.usesSpark()) quietly(() -> fileElsewhere.look(startedNs != 0));
+    quietly(() -> writtenFiles = WrittenFiles.describe(settings.version(), fileElsewhere.path()));
   }
 
   private void writeState() {

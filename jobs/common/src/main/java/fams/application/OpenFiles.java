@@ -27,8 +27,12 @@ final class OpenFiles {
    */
   static String findOutside(List<Path> known, List<Path> processes) throws IOException {
     for (Map.Entry<Path, Integer> open : writableOutside(known, processes).entrySet())
-      if ((open.getValue() & APPEND) == 0 && !NO_STATE.matcher(open.getKey().toString()).find()) return open.getKey().toString();
+      if ((open.getValue() & APPEND) == 0 && mayHaveState(open.getKey())) return open.getKey().toString();
     return null;
+  }
+
+  static boolean mayHaveState(Path file) {
+    return !NO_STATE.matcher(file.toString()).find();
   }
 
   /** The regular files that are open for writing, each with its flags. */

@@ -17,7 +17,7 @@ final class WrittenFiles {
 
   private WrittenFiles() {}
 
-  /** @param elsewhere see {@link OpenFiles}; may be null */
+  /** @param elsewhere see {@link FileElsewhere}; may be null */
   static String describe(Path version, String elsewhere) throws IOException {
     return find(Paths.get("").toAbsolutePath(), version).put("elsewhere", elsewhere).toString();
   }

@@ -1,0 +1,126 @@
+package fams.application;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.zip.ZipInputStream;
+
+/**
+ * Finds state that a plain program opens only briefly, such as ~/state.json. Without root, Linux does not tell who has written a file, so a
+ * file is taken to be the program's if it is rewritten while the program runs, and the program's code or settings have its name.
+ */
+final class NamedFiles {
+  /** For each root, nearest first, so that a large tree costs no more than a small one. */
+  private static final int MAX_ENTRIES = 2000;
+  private static final int MAX_SEARCHES = 20;
+  private static final int CHUNK_BYTES = 1 << 16;
+  private static final List<String> SKIPPED = Arrays.asList(".fams-ops", ".ssh", ".cache", ".git", "node_modules", "__pycache__");
+
+  private final List<Path> roots;
+  private final List<Path> known;
+  private final List<Path> sources;
+  private final Set<Path> searched = new HashSet<>();
+  private Map<Path, BasicFileAttributes> last;
+
+  /** @param known the directories whose files are accounted for @param sources the program's code and settings */
+  NamedFiles(List<Path> roots, List<Path> known, List<Path> sources) {
+    this.roots = roots;
+    this.known = known;
+    this.sources = sources;
+  }
+
+  /** Notes the files as they are, while the program is not running. */
+  void remember() {
+    last = list();
+  }
+
+  /** @return a file that the program has rewritten since the last call of either method, or null */
+  Path findRewritten() {
+    Map<Path, BasicFileAttributes> before = last;
+    remember();
+    if (before == null) return null;
+    for (Map.Entry<Path, BasicFileAttributes> entry : last.entrySet()) {
+      Path file = entry.getKey();
+      try {
+        if (!isRewritten(file, before.get(file), entry.getValue()) || searched.size() >= MAX_SEARCHES || !searched.add(file)) continue;
+        for (Path source : sources) if (hasText(source, spellingsOf(file))) return file;
+      } catch (IOException | UncheckedIOException e) {
+        // The file has been deleted, or belongs to another user.
+      }
+    }
+    return null;
+  }
+
+  private Map<Path, BasicFileAttributes> list() {
+    Map<Path, BasicFileAttributes> files = new HashMap<>();
+    for (Path root : roots) {
+      Deque<Path> pending = new ArrayDeque<>(Arrays.asList(root));
+      for (int count = 0; count < MAX_ENTRIES && !pending.isEmpty(); count++) {
+        Path path = pending.remove();
+        try {
+          BasicFileAttributes attributes = path == root ? Files.readAttributes(path, BasicFileAttributes.class) : Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+          if (known.contains(path) || SKIPPED.contains(String.valueOf(path.getFileName()))) continue;
+          if (attributes.isDirectory() && pending.size() < MAX_ENTRIES) pending.addAll(LocalFiles.list(path));
+          if (attributes.isRegularFile() && OpenFiles.mayHaveState(path.getFileName())) files.put(path, attributes);
+        } catch (IOException | UncheckedIOException e) {
+          // The entry has been deleted, or belongs to another user.
+        }
+      }
+    }
+    return files;
+  }
+
+  /** A file that only gains lines is output. @param before null for a new file */
+  private static boolean isRewritten(Path file, BasicFileAttributes before, BasicFileAttributes now) throws IOException {
+    if (now.size() == 0 || before != null && before.lastModifiedTime().equals(now.lastModifiedTime())) return false;
+    if (before != null && (now.size() <= before.size() || !Objects.equals(before.fileKey(), now.fileKey()))) return true;
+    try (RandomAccessFile content = new RandomAccessFile(file.toFile(), "r")) {
+      content.seek(now.size() - 1);
+      return content.read() != '\n' || file.toString().endsWith(".json");
+    }
+  }
+
+  /** A name without a dot, such as `config`, is a word that any program may have. */
+  private static List<String> spellingsOf(Path file) {
+    String name = file.getFileName().toString();
+    return name.contains(".") ? Arrays.asList(name) : Arrays.asList("~/" + name, "HOME/" + name, "HOME}/" + name, file.getParent().getFileName() + "/" + name);
+  }
+
+  private static boolean hasText(Path source, List<String> texts) throws IOException {
+    if (Files.isDirectory(source, LinkOption.NOFOLLOW_LINKS)) {
+      for (Path entry : LocalFiles.list(source)) if (!SKIPPED.contains(entry.getFileName().toString()) && hasText(entry, texts)) return true;
+      return false;
+    }
+    if (!Files.isRegularFile(source, LinkOption.NOFOLLOW_LINKS)) return false;
+    try (InputStream content = Files.newInputStream(source)) {
+      if (!source.toString().endsWith(".jar")) return hasText(content, texts);
+      try (ZipInputStream jar = new ZipInputStream(content)) {
+        while (jar.getNextEntry() != null) if (hasText(jar, texts)) return true;
+        return false;
+      }
+    }
+  }
+
+  private static boolean hasText(InputStream content, List<String> texts) throws IOException {
+    int overlap = texts.stream().mapToInt(text -> text.getBytes(StandardCharsets.UTF_8).length).max().orElse(0);
+    byte[] buffer = new byte[overlap + CHUNK_BYTES];
+    for (int count; (count = content.read(buffer, overlap, CHUNK_BYTES)) > 0; System.arraycopy(buffer, count, buffer, 0, overlap))
+      if (texts.stream().anyMatch(new String(buffer, 0, overlap + count, StandardCharsets.UTF_8)::contains)) return true;
+    return false;
+  }
+}

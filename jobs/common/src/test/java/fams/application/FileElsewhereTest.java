@@ -1,0 +1,97 @@
+package fams.application;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertNull;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.Before;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+public class FileElsewhereTest {
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  private Path home;
+  private LaunchSettings settings;
+  private long clockMs;
+
+  @Before
+  public void install() throws IOException {
+    home = folder.newFolder("home").toPath();
+    settings = Installation.in(folder.newFolder("cluster", "run"));
+    write(settings.code().resolve("main.py"), "open('state.json'); open('seen.txt'); open('offset.txt'); open('~/count'); config");
+  }
+
+  private void write(Path file, String text) throws IOException {
+    Files.createDirectories(file.getParent());
+    Files.setLastModifiedTime(Files.write(file, text.getBytes(StandardCharsets.UTF_8)), FileTime.fromMillis(clockMs += 1000));
+  }
+
+  private FileElsewhere start(String version) throws IOException {
+    FileElsewhere elsewhere = new FileElsewhere(settings, version, new Processes("NO_SUCH_VARIABLE=1", false), home);
+    elsewhere.look(false);
+    return elsewhere;
+  }
+
+  private String foundAfter(Path file, String... contents) throws IOException {
+    FileElsewhere elsewhere = start(file.toString());
+    for (String content : contents) {
+      write(file, content);
+      elsewhere.look(true);
+    }
+    return elsewhere.path();
+  }
+
+  private void assertFound(Path file, String... contents) throws IOException {
+    assertEquals(file.toString(), foundAfter(file, contents));
+  }
+
+  @Test
+  public void findsAFileThatTheProgramNamesAndRewrites() throws IOException {
+    assertFound(home.resolve(".local/share/shop/state.json"), "{}\n");
+    assertFound(home.resolve("offset.txt"), "1\n", "2\n");
+    assertFound(home.resolve("count"), "1");
+  }
+
+  @Test
+  public void looksWhereTheArgumentsAndVariablesPoint() {
+    String text = "arg.0=--data=/srv/a\narg.1=/tmp/b\narg.2=http://c/d\ncommand.0=/usr/bin/node\nexport PATH='/bin'\nexport DB='/srv/e.db'\n";
+    assertEquals("[/srv/a, /srv/e.db]", FileElsewhere.pathsIn(text).toString());
+  }
+
+  @Test
+  public void findsANameInAJar() throws IOException {
+    try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(settings.code().resolve("job.jar")))) {
+      jar.putNextEntry(new ZipEntry("Job.class"));
+      jar.write(new byte[(1 << 16) - 4]);
+      jar.write("totals.ser".getBytes(StandardCharsets.UTF_8));
+    }
+    assertFound(home.resolve("totals.ser"), "1");
+  }
+
+  @Test
+  public void ignoresOutputAndTheFilesOfOthers() throws IOException {
+    write(home.resolve("state.json"), "{}");
+    assertNull(foundAfter(home.resolve("seen.txt"), "1\n", "1\n2\n"));
+    assertNull(foundAfter(home.resolve("notes.json"), "1", "2"));
+    assertNull(foundAfter(home.resolve(".kube/config"), "1", "2"));
+    assertNull(foundAfter(home.resolve(".cache/state.json"), "1", "2"));
+  }
+
+  @Test
+  public void remembersItUntilTheVersionChangesOrTheFileIsGone() throws IOException {
+    Path file = home.resolve("state.json");
+    assertFound(file, "{}");
+    assertEquals(file.toString(), start(file.toString()).path());
+    assertNull(start("other").path());
+    Files.delete(file);
+    assertNull(start(file.toString()).path());
+  }
+}
