@@ -1,4 +1,5 @@
 // The only broker of a cluster recovers from a crash on its own, and reports what it is waiting for.
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
 
@@ -35,11 +36,21 @@ describeCluster('a single broker', { hosts: 1 }, ({ bed, fams, faults, kcat }) =
       TOPIC,
       Array.from({ length: 30 }, (_, i) => `${i}:page1|1|0.5|1`),
     );
+    const [backup, records] = [join(bed.home, 'backup'), await kcat.consume(TOPIC)];
+    await fams.succeed('backup', backup);
+    const placeholders = new Map([
+      ['DIR', backup],
+      ['TIME', new Date().toISOString()],
+    ]);
     await fams.run('stop', 'kafka', '--yes', '--allow', 'downtime');
     await faults.run(1, ['rm', '-r', `/home/fams/kafka-logs/${TOPIC}-0`]);
     await fams.run('start');
     const finding = (await fams.exitWith(3, 'verify', '--fast')).result.checks.find(({ id }) => id === 'kafka.corruption');
     expect(finding?.message).toContain('somebody has deleted its directory');
+    await fams.run('backup', backup);
+    const [, , ...restore] = (finding?.commands[0]?.argv ?? []).map((word) => placeholders.get(word) ?? word);
+    await fams.succeed('restore', ...restore, '--yes');
+    expect((await kcat.consume(`${TOPIC}-restored`)).toSorted()).toEqual(records.toSorted());
     await faults.run(1, finding?.commands.at(-1)?.argv ?? []);
     await expectAvailable();
   });

@@ -114,13 +114,13 @@ function emptiedPartitions({ emptied = [] }: ReplicaComparison, brokers: readonl
   return emptied.map((replica) => {
     const { topic, host, to } = replica;
     const base = brokers.find(({ instance }) => instance.host.name === host)?.layout.service.base ?? '';
-    const restore = conditional(changes('fams-ops restore DIR --topics', topic, '--as', `${topic}-restored`));
+    const restore = conditional(changes('fams-ops restore DIR --topics', topic, '--as', `${topic}-restored`, '--until', 'TIME'));
     const dismiss = conditional(on(host, changes('rm', `${base}/run/kafka.removed`)));
     return warn(
       partitionName(replica),
       to,
       `somebody has deleted its directory, so it has lost the records before offset ${String(to)}, and has begun again at 0`,
-      remedy`To get them back, use an earlier backup, as in ${restore}. To accept the loss, run ${dismiss}.`,
+      remedy`To get them back, run ${restore} with a time before the deletion. To accept the loss, run ${dismiss}.`,
     );
   });
 }

@@ -71,11 +71,9 @@ export async function chooseCopy({ dir }: Backup, copies: TopicCopies, { copy: i
   const { copy, other } =
     until === null ? { copy: usableCopy(copies, copies.at(-1) ?? copies[0]), other: undefined } : await copyAtTime(dir, copies, until);
   if (topics.length === 0 || hasEverHadRecords(copy)) return { copy, other };
-  // A topic that was recreated empty, as by provision, counts as deleted: if the user names it, its earlier copy is restored.
+  // A topic that was recreated empty, by provision or by a broker that had lost its directories, counts as deleted.
   const earlier = copies.slice(0, copies.indexOf(copy)).findLast(hasEverHadRecords);
-  return earlier === undefined || earlier.topicId === copy.topicId
-    ? { copy, other }
-    : { copy: usableCopy(copies, earlier), other: undefined };
+  return earlier === undefined ? { copy, other } : { copy: usableCopy(copies, earlier), other: undefined };
 }
 
 const MAX_LISTED_COPIES = 3;
