@@ -38,8 +38,11 @@ class History implements Surroundings {
   private readonly migrated = new Set<string>();
   private addresses: readonly string[] = [];
   private stepsLeft = Infinity;
+  private readonly mutate: (stage: Stage) => Stage;
 
-  constructor() {
+  /** @param mutate breaks the plan, to show that the invariants notice */
+  constructor(mutate = (stage: Stage): Stage => stage) {
+    this.mutate = mutate;
     const cluster = clusterWith(null, { kafka: '0.8.2.1' });
     this.hosts = cluster.hosts.map((host) => new InstanceHost(host, cluster, this));
   }
@@ -68,7 +71,7 @@ class History implements Surroundings {
     const resolved = filterComponents(whole, componentTierFilter(componentSpecs, 'streaming'));
     const addresses = new Map(this.addresses.length === 0 ? [] : [['totals', this.addresses.join()]]);
     const plan = planApplications(resolved, facts, { kind: 'znodes', addresses }, {});
-    return { resolved, stages: [...withPreparation(planLaunch(resolved, facts).stages, plan), ...plan.stages] };
+    return { resolved, stages: [...withPreparation(planLaunch(resolved, facts).stages, plan), ...plan.stages].map(this.mutate) };
   }
 
   /** @returns the code of its error, or `ok` */
@@ -143,9 +146,8 @@ function disturb(history: History, random: Random, step: number): void {
   }
 }
 
-it.each(SEEDS)('a service keeps a ready instance (seed %i)', async (seed) => {
+async function checkHistory(seed: number, history: History): Promise<void> {
   const random = new Random(seed);
-  const history = new History();
   expect(await history.launch()).toBe('ok');
   for (let step = 1; step <= 12; step += 1) {
     disturb(history, random, step);
@@ -171,4 +173,21 @@ it.each(SEEDS)('a service keeps a ready instance (seed %i)', async (seed) => {
   for (const host of history.hosts) host.isReachable = true;
   expect([await history.launch(), history.violations]).toEqual(['ok', []]);
   expect(history.hosts.filter(({ isReady }) => isReady).map(({ name }) => name)).toEqual(history.declared);
+}
+
+it.each(SEEDS)('a service keeps a ready instance (seed %i)', (seed) => checkHistory(seed, new History()));
+
+const without =
+  (kind: Action['kind']) =>
+  (stage: Stage): Stage => ({ ...stage, actions: stage.actions.filter((action) => action.kind !== kind) });
+
+it.each<[string, (stage: Stage) => Stage]>([
+  ['"before"', without('application-before')],
+  ['the pins', without('application-pin')],
+  ['the way back', (stage) => ({ ...stage, reverts: [] })],
+])('the histories fail for a plan without %s', async (_, mutate) => {
+  const checkAll = async (): Promise<void> => {
+    for (const seed of SEEDS) await checkHistory(seed, new History(mutate));
+  };
+  await expect(checkAll()).rejects.toMatchObject({ name: 'AssertionError' });
 });
