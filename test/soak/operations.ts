@@ -143,6 +143,10 @@ const rebalanceBrokers: Operation = (state, random) => {
   return { title: `drain host ${host} and rebalance`, commands: [drain, rebalance(state)] };
 };
 
+/** `replace` leaves an instance of the service to `launch`. */
+export const hasReplaced = ({ code, error, findings }: CommandResult): boolean =>
+  code === 0 || (code === 3 && error === null && findings.some(isAboutApplication));
+
 const replaceHost: Operation = (state, random) => {
   // The application's checkpoint would be lost with its host.
   const [first = EXTRA_HOST, ...rest] = hostsOf(state).filter((one) => one !== state.application?.host);
@@ -151,7 +155,10 @@ const replaceHost: Operation = (state, random) => {
   const confirm = (cluster: SoakCluster): Promise<void> => expectCredentialWorks(cluster, state);
   return {
     title: `replace host ${host}`,
-    commands: [{ args: ({ bed }) => ['replace', bed.address(host)], state, lines: 14, prepare, confirm }],
+    commands: [
+      { args: ({ bed }) => ['replace', bed.address(host)], state, lines: 14, prepare, confirm, isDone: hasReplaced },
+      ...launchIfDeclared(state),
+    ],
   };
 };
 

@@ -8,10 +8,10 @@ import { APPLICATION_HOSTS, APPLICATION_USER, type DesiredApplication } from './
 
 const RECOVERY_MS = 180_000;
 
-export const serviceEntry = (address: (host: number) => string): object => ({
+export const serviceEntry = (address: (host: number) => string, hosts: readonly number[] = APPLICATION_HOSTS): object => ({
   ...SERVICE,
   command: ['perl', 'api.pl'],
-  hosts: APPLICATION_HOSTS.map(address),
+  hosts: hosts.map(address),
   user: APPLICATION_USER,
   memory: '64m',
 });
@@ -29,8 +29,12 @@ while (my $client = $server->accept) {
   writeFileSync(join(bed.home, SERVICE.file, 'api.pl'), script);
 }
 
-export const expectService = ({ bed }: Site, { version }: DesiredApplication): Promise<void> =>
+export const expectService = (
+  { bed }: Site,
+  { version }: DesiredApplication,
+  hosts: readonly number[] = APPLICATION_HOSTS,
+): Promise<void> =>
   waitUntil(`version ${version} of the service on both hosts`, RECOVERY_MS, async () => {
-    const answers = await askService(bed, APPLICATION_HOSTS);
+    const answers = await askService(bed, hosts);
     return answers.every((answer) => answer === String(version)) || answers.join();
   });

@@ -1,6 +1,7 @@
 // The two clusters of the soak with --standby: the state that operations change, and the inventory files that result from it.
 import { stringify } from 'yaml';
 import { APPLICATION_USER, applicationEntry, TOTALS_TOPIC, type DesiredApplication } from '../application/inventory.js';
+import { serviceEntry } from '../application/service.js';
 import { RELEASES, SSH_PASSWORD_ENV, TOPIC, USER, VERIFY_LIMITS } from '../inventory.js';
 
 export const SIDES = ['east', 'west'] as const;
@@ -15,6 +16,8 @@ export const WORKER_HOSTS: readonly number[] = [1, 2, WEST.workerHost];
 
 /** systemd starts it at boot in the east, and cron in the west. */
 export const applicationOn = (side: Side): DesiredApplication => ({ host: HOSTS[side][0], version: 0, isBroken: false });
+
+export const serviceHostsOn = (side: Side): readonly number[] => HOSTS[side].slice(0, 2);
 
 export interface PairState {
   readonly primary: Side;
@@ -50,7 +53,7 @@ export function pairInventoryText(side: Side, state: PairState, address: (host: 
       { name: USER, write: [TOPIC], read: [TOPIC] },
       { name: APPLICATION_USER, read: [TOPIC], write: [TOTALS_TOPIC] },
     ],
-    applications: [applicationEntry(address(applicationOn(side).host), TOPIC)],
+    applications: [applicationEntry(address(applicationOn(side).host), TOPIC), serviceEntry(address, serviceHostsOn(side))],
     verify: VERIFY_LIMITS,
     ...(side === 'east'
       ? { topics: [{ name: TOPIC, partitions: PARTITIONS, config: { 'segment.bytes': 1 << 20 } }, totals] }

@@ -1,10 +1,11 @@
 // The operations of the soak with --standby. Each is planned from the seed alone, as the commands that the manual gives for it.
+import { SERVICE } from '../../support/applications/service.js';
 import type { Random } from '../../world/random.js';
 import { installPython } from '../application/application.js';
 import { APPLICATION } from '../application/inventory.js';
 import type { CommandResult } from '../cli.js';
 import { RELEASES, USER } from '../inventory.js';
-import { hasLaunchedDuringRotation, LAUNCH_LINES } from '../operations.js';
+import { hasLaunchedDuringRotation, hasReplaced, LAUNCH_LINES } from '../operations.js';
 import type { Site } from '../site.js';
 import { applicationOn, HOSTS, otherSide, WEST, type PairState, type Side } from './inventory.js';
 
@@ -66,7 +67,7 @@ const launchIfPrimary = ({ primary }: PairState, side: Side): readonly PairComma
 
 function failoverFrom(state: PairState, killAfter: number | null): PairOperation {
   const side = otherSide(state.primary);
-  const stop: PairCommand = { side: state.primary, args: () => ['stop', APPLICATION], lines: 0 };
+  const stop: PairCommand = { side: state.primary, args: () => ['stop', APPLICATION, SERVICE.name], lines: 0 };
   const command: PairCommand = { side, args: () => ['failover', '--yes'], lines: FAILOVER_LINES, clients: 'failover' };
   return {
     title: `fail over to ${side}${killAfter === null ? '' : `, killed after line ${killAfter} and repeated`}`,
@@ -141,8 +142,9 @@ const replaceHost: Operation = (state, side, random) => {
       args: ({ bed }) => ['replace', bed.address(host)],
       lines: 14,
       prepare: (site) => loseHost(site, side, host),
+      isDone: hasReplaced,
     };
-    return { title: `replace host ${host} of ${describeSide(state, side)}`, state, commands: [command] };
+    return { title: `replace host ${host} of ${describeSide(state, side)}`, state, commands: [command, ...launchIfPrimary(state, side)] };
   }
   const prepare = async (site: Site): Promise<void> => {
     for (const lost of HOSTS.west) await loseHost(site, side, lost);

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { checkTotals, expectNewTotals, installPython, lastBatchOn, writeScript } from '../application/application.js';
+import { expectService, writeSoakService } from '../application/service.js';
 import { checkMirroredLog, checkMovedGroup, describeAnomaly, type NumberedRecord } from '../checker.js';
 import { describeResult, hasSucceeded, type CommandResult } from '../cli.js';
 import { Clients, expectNewRecords, readLog } from '../clients.js';
@@ -17,6 +18,7 @@ import {
   otherSide,
   pairInventoryText,
   PARTITIONS,
+  serviceHostsOn,
   SIDES,
   type PairState,
   type Side,
@@ -66,7 +68,7 @@ export class PairSoak extends SoakRun<PairStep> {
   async provision(): Promise<void> {
     this.log(`provision east on ${HOSTS.east.length} hosts, and its standby west on ${HOSTS.west.length}`);
     await this.writeInventories(INITIAL_STATE);
-    writeScript(this.site.east, applicationOn('east'));
+    for (const write of [writeScript, writeSoakService]) write(this.site.east, applicationOn('east'));
     await this.site.east.downloadSoftware();
     for (const side of SIDES) {
       await installPython(this.site[side], applicationOn(side).host);
@@ -177,6 +179,7 @@ export class PairSoak extends SoakRun<PairStep> {
     const batch = await lastBatchOn(site, application);
     if (batch <= this.lastBatch) throw new Error(`the application is at batch ${batch} on ${site.name}, after batch ${this.lastBatch}`);
     this.lastBatch = batch;
+    await expectService(site, application, serviceHostsOn(this.primary));
   }
 
   private async runAndKill({ cli }: Site, args: readonly string[], lines: number): Promise<void> {
