@@ -29,6 +29,7 @@ export type WorkloadImpactKind =
   | 'records-missed'
   | 'standby-incomplete'
   | 'records-lost'
+  | 'application-unreachable'
   | 'application-reduced'
   | 'application-stopped'
   | 'application-absent'

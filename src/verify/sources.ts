@@ -2,6 +2,7 @@
 import { defineHostDataSource } from '../model/checks/check.js';
 import { ConnectionFailure } from '../hosts/ssh/socket-failure.js';
 import type { HostName } from '../model/cluster.js';
+import type { PortSpec } from '../model/component.js';
 import type { LiveCluster } from '../model/live.js';
 import type { PeerConnectionTest } from '../model/observed.js';
 import type { ResolvedCluster } from '../model/resolved.js';
@@ -35,7 +36,6 @@ export async function probePeerPorts(
   others: readonly HostName[],
   { resolved, live, deadlineMs }: { readonly resolved: ResolvedCluster; readonly live: LiveCluster; readonly deadlineMs: number },
 ): Promise<readonly PeerConnectionTest[]> {
-  const session = live.session(from);
   const hostIndex = resolved.cluster.hosts.findIndex(({ name }) => name === from);
   const neighbours = peerServicesOf(from, resolved).filter(({ instance }) => others.includes(instance.host.name));
   const targets = resolved.components.flatMap((component) => {
@@ -45,16 +45,22 @@ export async function probePeerPorts(
       ports.filter(({ leaderOnly = false }) => !leaderOnly).map((port) => ({ to: instance.host.name, component, ...port })),
     );
   });
-  return Promise.all(
-    targets.map(async (dial): Promise<PeerConnectionTest> => {
-      try {
-        closeTestConnection(await session.dial(dial.address, dial.port, { deadlineMs, signal: live.signal }), dial);
-        return { ...dial, outcome: 'connected', reason: '' };
-      } catch (error) {
-        return { ...dial, ...failureOf(error) };
-      }
-    }),
-  );
+  return Promise.all(targets.map(async (dial) => ({ ...dial, ...(await testConnection(from, dial, live, deadlineMs)) })));
+}
+
+/** Throws if SSH itself fails. */
+export async function testConnection(
+  from: HostName,
+  to: Pick<PortSpec, 'address' | 'port' | 'closingText'>,
+  live: LiveCluster,
+  deadlineMs = PEER_TIMEOUT_MS,
+): Promise<Pick<PeerConnectionTest, 'outcome' | 'reason'>> {
+  try {
+    closeTestConnection(await live.session(from).dial(to.address, to.port, { deadlineMs, signal: live.signal }), to);
+    return { outcome: 'connected', reason: '' };
+  } catch (error) {
+    return failureOf(error);
+  }
 }
 
 /** Picks the peers that one host tests: all if there are few, otherwise an evenly spaced sample that differs for each `hostIndex`. */

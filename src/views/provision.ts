@@ -68,9 +68,8 @@ function finalVerdictText(
   const deciding = verdictForExitCode(result, verify);
   const options = { inventory, next: !hasNextStep || !isAvailable(deciding) };
   if (result.applications !== undefined) {
-    const healthy = result.applications
-      .map(({ name, host }) => `Application ${name} is ${host === null ? 'not installed' : 'healthy'}.`)
-      .join(' ');
+    const sentences = result.applications.map(({ name, host }) => `Application ${name} is ${host === null ? 'not installed' : 'healthy'}.`);
+    const healthy = [...new Set(sentences)].join(' ');
     return formatPostChangeVerdict(verify, deciding, { ...options, healthy, ignored: 'the rest of the cluster' });
   }
   if (result.aside === null) return formatPostChangeVerdict(verify, deciding, options);

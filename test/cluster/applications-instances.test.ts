@@ -136,6 +136,27 @@ describeGenerations('a service with two instances', optionsFor, ({ bed, fams, fa
     await launch('api');
   });
 
+  it('refuses an update that listens only on localhost, unless the inventory says so', async () => {
+    write('v6d', 'address = "127.0.0.1"');
+    await withoutOutage(async () => expect((await fams.fail(1, 'SERVICE_FAILED', 'launch', 'api')).what).toContain('localhost only'));
+    expect(await versions()).toEqual(['v6', 'v6']);
+    await fams.writeInventory({ applications: [{ ...api, ready: { ...api.ready, host: 'localhost' } }] });
+    await launch('api');
+    await fams.writeInventory({ applications: [api] });
+    await fams.run('launch', 'api', '--yes');
+    expect((await fams.exitWith(3, 'verify', '--fast')).stdout).toMatch(/api cannot be reached from other hosts[^]*localhost only/);
+    write('v6', 'import errno');
+    await launch('api');
+    expect(await versions()).toEqual(['v6', 'v6']);
+  });
+
+  it('is not renamed without consent to the downtime', async () => {
+    await fams.writeInventory({ applications: [{ ...api, name: 'shop' }] });
+    await fams.fail(5, 'RISK_REFUSED', 'launch', '--yes');
+    await fams.writeInventory({ applications: [api] });
+    expect(await versions()).toEqual(['v6', 'v6']);
+  });
+
   it('keeps its version through a start at which its port is taken', async () => {
     const squat = 'python3 -m http.server 3000 >/dev/null 2>&1 & echo $! >/tmp/squatter';
     const onHost3 = ['api', '--limit', bed.address(3)] as const;

@@ -90,6 +90,7 @@ export const WORKLOAD_WORDINGS: Readonly<Record<WorkloadImpactKind, Wording>> = 
   'records-missed': urgent(groups('has lost unread records', 'have lost unread records')),
   'standby-incomplete': urgent((targets) => `the standby is not kept up to date${inTopics(targets)}`),
   'records-lost': minor(() => 'committed records were lost earlier'),
+  'application-unreachable': minor(applications('cannot be reached from other hosts', 'cannot be reached from other hosts')),
   'application-reduced': minor((targets) =>
     listOf(
       unique(targets).map((target) => `application ${applicationNameOf(components([target]).join())} works on ${hosts([target])} hosts`),

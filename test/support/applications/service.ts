@@ -15,6 +15,7 @@ export const SERVICE = {
 
 /** Responds with its version and the number of starts that its checkpoint has seen. With `confluent_kafka` beside it, it also copies `orders` to `copies`. */
 const sourceOf = (version: string, prelude: string): string => `import http.server, json, os, signal, socket, threading, time
+address = ""
 ${prelude}
 signal.signal(signal.SIGTERM, signal.default_int_handler)
 starts = os.environ["FAMS_OPS_CHECKPOINT"] + "/starts"
@@ -28,7 +29,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
     def log_message(self, *args): pass
 
 time.sleep(1)
-threading.Thread(target=http.server.ThreadingHTTPServer(("", 3000), Handler).serve_forever, daemon=True).start()
+threading.Thread(target=http.server.ThreadingHTTPServer((address, 3000), Handler).serve_forever, daemon=True).start()
 while not os.path.exists("confluent_kafka"): time.sleep(1)
 
 from confluent_kafka import Consumer, Producer

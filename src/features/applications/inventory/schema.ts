@@ -111,6 +111,10 @@ const applicationSchema = z.strictObject({
         'A path that must respond to an HTTP GET with a status of 2xx. Default: a TCP connection is enough.',
         { pattern: HTTP_PATH },
       ).optional(),
+      host: z
+        .literal('localhost')
+        .meta({ description: 'Says that clients come through a proxy on the same host, so other hosts need not reach the port.' })
+        .optional(),
     })
     .meta({ description: 'When an instance is ready. An update waits for that, and an instance that stays unready is restarted.' })
     .optional(),

@@ -12,7 +12,9 @@ import { placedInstancesOf } from '../../../model/queries/instances.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
 import { findApplication } from '../model/settings.js';
 import { applicationAccess } from '../checks/access.js';
+import { applicationReach } from '../checks/reach.js';
 import { applicationChecks } from '../checks/running.js';
+import { applicationSecrets } from '../checks/secrets.js';
 import { deletedRecordsRemedy, holdRemedy } from '../model/remedies.js';
 import { isReady, type Failure } from '../model/state.js';
 import { readApplicationReport, type ApplicationReport } from './report.js';
@@ -39,7 +41,7 @@ export const applicationRuntimeOf = (component: ApplicationComponent): Component
     ),
   stopRisks: applicationStopRisks,
   lastToStop: () => Promise.resolve(null),
-  checks: [...applicationChecks, applicationAccess],
+  checks: [...applicationChecks, applicationAccess, applicationReach, applicationSecrets],
 });
 
 export const anyApplicationRuntime = applicationRuntimeOf(ANY_APPLICATION);

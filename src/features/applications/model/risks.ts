@@ -14,3 +14,10 @@ export const brokenVersionRisk = (name: string, problem: string): Risk => ({
   lasting: true,
   remedy: 'Complete the code, then run the same command again.',
 });
+
+export const renameRisk = (old: string, name: string): Risk => ({
+  name: 'downtime',
+  detail: `all instances of ${old} stop before those of ${name} start`,
+  lasting: true,
+  remedy: `To avoid that, give ${name} another port, launch it beside ${old}, and remove ${old} afterwards.`,
+});

@@ -58,7 +58,7 @@ export interface Application {
   readonly host: HostName;
   /** Set if it has several instances. `host` is then the first. */
   readonly hosts?: readonly HostName[] | undefined;
-  readonly ready?: { readonly port: number; readonly path?: string | undefined };
+  readonly ready?: { readonly port: number; readonly path?: string | undefined; readonly host?: 'localhost' | undefined };
   /** The command that runs once for each new version. */
   readonly before?: readonly string[];
   /** Limits all processes of a program that has no heap. In JVM notation. */

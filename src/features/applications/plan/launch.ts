@@ -1,6 +1,7 @@
 // Plans what `launch` does with the applications, once their files are on the hosts and Spark is running.
 // Invariant: an application with one instance starts on a host only after its copies on all other hosts have been stopped or have lost their assignment.
 import type { AppError } from '../../../errors/app-error.js';
+import type { Cluster } from '../../../model/cluster.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import { actionHead, type Action, type Stage } from '../../../model/plan/action.js';
 import { applicationNameOf, isApplication } from '../../../model/queries/applications.js';
@@ -13,11 +14,18 @@ import { assignedHostsOf, planAssignments, type Assignments } from './assignment
 import { isInstalled } from '../../../plan/prepare.js';
 import { deployedApplicationsOf, type DeployedApplication } from './deployed.js';
 import { fallbackKindsOf } from './launcher-files.js';
-import { localCheckpointWarnings, planCheckpointMove, renameWarnings, unfencedCopyNotes, writtenFileWarnings } from './moves.js';
+import {
+  formerNamesOf,
+  localCheckpointWarnings,
+  planCheckpointMove,
+  renameWarnings,
+  unfencedCopyNotes,
+  writtenFileWarnings,
+} from './moves.js';
 import { planSecrets, type Environment } from './secrets.js';
 import { isOfSeveralHosts, planInstanceAssignment, planRemovedInstances, type RemovedInstances } from './instances.js';
 import { planRollout, type Rollout } from './rollout.js';
-import { lastInstanceRisk } from '../model/risks.js';
+import { lastInstanceRisk, renameRisk } from '../model/risks.js';
 import { groupBy } from '../../../util/collections.js';
 import { planFailoverCount, planRequests } from './requests.js';
 import { sparkReleaseWarnings } from './spark-release.js';
@@ -124,7 +132,11 @@ function stagesOf(
   const { fences, grants } = planAssignments(resolved, facts, assignments, single, only);
   const starts = rollouts.flatMap(({ actions }) => actions);
   return [
-    stageOf('retire:applications', 'Stop the applications that were moved or removed', stops.filter(isOfSingle)),
+    stageOf(
+      'retire:applications',
+      'Stop the applications that were moved or removed',
+      stops.filter(isOfSingle).map((stop) => withRenameRisk(stop, stops, several, cluster, facts)),
+    ),
     // A stamp precedes the new assignment, because the old assignment may be the only record that a checkpoint has existed.
     stageOf('prepare-applications', 'Prepare the applications', [
       ...[...single, ...several].flatMap((deployed) => planFailoverCount(deployed, cluster, facts)),
@@ -160,6 +172,26 @@ function withLastInstanceRisk(stop: Action, several: readonly DeployedApplicatio
   const remaining = several.filter(({ placed }) => placed.instance.component === stop.component);
   if (remaining.some(({ placed, state }) => isReady(state) || isInLimit(placed.instance.host.name))) return stop;
   return { ...stop, risks: [lastInstanceRisk(applicationNameOf(stop.component), 'this run starts none of the others', true)] };
+}
+
+/** A renamed service needs the port of its former self, so all instances stop before the first starts. */
+function withRenameRisk(
+  stop: Action,
+  stops: readonly Action[],
+  several: readonly DeployedApplication[],
+  cluster: Cluster,
+  facts: FactsByHost,
+): Action {
+  const old = applicationNameOf(stop.component);
+  const renamed = several.find(
+    ({ application, service }) => service?.state === 'absent' && formerNamesOf(application, cluster, facts).includes(old),
+  );
+  const isLast =
+    stops
+      .filter(({ component }) => component === stop.component)
+      .slice(1)
+      .at(-1) === stop;
+  return renamed === undefined || !isLast ? stop : { ...stop, risks: [renameRisk(old, renamed.application.name)] };
 }
 
 /** The process of a held application is running, so `start NAME` would otherwise find nothing to do. The gate reports a lasting hold. */

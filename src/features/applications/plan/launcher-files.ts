@@ -165,6 +165,7 @@ export function versionFilesOf(subject: ApplicationOnHost): readonly PlannedFile
     ...(application.restart === 'always' && { restart: application.restart }),
     ...(application.everyMs !== null && { everyMs: String(application.everyMs) }),
     ...(ready && { 'ready.port': String(ready.port), ...(ready.path !== undefined && { 'ready.path': ready.path }) }),
+    ...(ready?.host !== undefined && { 'ready.host': ready.host }),
     ...(memoryLimit !== undefined && { memoryBytes: String(heapSizeToKb(memoryLimit) * 1024) }),
     cores: String(application.cores),
     ...prefixed('arg', application.args),

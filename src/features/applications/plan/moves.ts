@@ -14,7 +14,7 @@ import type { AssignedHosts } from './assignments.js';
 import { stampOn, type DeployedApplication } from './deployed.js';
 import { applicationNameOf } from '../../../model/queries/applications.js';
 import { formatList } from '../../../util/text.js';
-import { findApplication, sharedStorageOf } from '../model/settings.js';
+import { findApplication, sharedStorageOf, type Application } from '../model/settings.js';
 import { sparkGenerationOf } from '../../streaming/index.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { AFTER_FAILOVER, formatFreshStamp, formatStamp, type Stamp } from '../model/stamp.js';
@@ -143,12 +143,8 @@ export function renameWarnings(deployed: readonly DeployedApplication[], cluster
   );
 }
 
-/** Without a checkpoint, only the same main file shows a rename. */
-function renamedConsumerWarnings(
-  { application: { name, program } }: DeployedApplication,
-  cluster: Cluster,
-  facts: FactsByHost,
-): readonly string[] {
+/** The removed applications that have the same main file, which is all that shows a rename. */
+export function formerNamesOf({ program }: Application, cluster: Cluster, facts: FactsByHost): readonly string[] {
   const removed = cluster.hosts.flatMap((host) =>
     (facts.get(host.name)?.applications ?? [])
       .filter((component) => findApplication(cluster, component) === undefined)
@@ -158,7 +154,12 @@ function renamedConsumerWarnings(
         return readProperties(version).get('main') === mainFileNameOf(program);
       }),
   );
-  return [...new Set(removed)].map(
+  return [...new Set(removed)];
+}
+
+function renamedConsumerWarnings({ application }: DeployedApplication, cluster: Cluster, facts: FactsByHost): readonly string[] {
+  const { name } = application;
+  return formerNamesOf(application, cluster, facts).map(
     (old) =>
       `application ${name} seems to be ${old} under a new name. If its consumer group is named after it, it loses its offsets, and skips or repeats records. To keep them, give it the group.id ${old}, and add that to the groups of its user`,
   );

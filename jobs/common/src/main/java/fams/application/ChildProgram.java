@@ -33,9 +33,10 @@ final class ChildProgram implements Workload {
   private final Assignment assignment;
   private final Versions versions;
   private final Path scratch = Paths.get(System.getProperty("java.io.tmpdir"));
-  /** Both are null without `ready`. */
+  /** These three are null without `ready`. */
   private final ReadinessProbe probe;
   private final Readiness readiness;
+  private final Exposure exposure;
   /** Set if the launcher has ended the program for a fault of its own. */
   volatile String killReason;
   private Process process;
@@ -55,6 +56,7 @@ final class ChildProgram implements Workload {
     String port = settings.get("ready.port");
     probe = port.isEmpty() ? null : new ReadinessProbe(Integer.parseInt(port), settings.get("ready.path"), settings.get("address"));
     readiness = probe == null ? null : new Readiness(settings.runFile("unready"), versions.current());
+    exposure = probe == null ? null : new Exposure(settings.runFile("exposed"), !versions.wasReady(), !settings.get("ready.host").isEmpty());
   }
 
   @Override
@@ -102,7 +104,10 @@ final class ChildProgram implements Workload {
   private void watchReadiness() throws InterruptedException {
     for (; isRunning(); Thread.sleep(readiness.hasAnswered() ? PROBE_MS : FIRST_PROBE_MS)) {
       if (isPausedByBackup()) continue;
-      String reason = readiness.observe(probe.problem(), Launcher.workingMs());
+      String problem = probe.problem();
+      if (problem == null) problem = exposure.problem(probe, Launcher.workingMs());
+      String reason = readiness.observe(problem, Launcher.workingMs());
+      if (exposure.hasFailed(Launcher.workingMs())) reason = problem;
       if (reason == null) continue;
       killReason = reason;
       drain(TimeUnit.SECONDS.toMillis(STOP_SECONDS));

@@ -21,10 +21,12 @@ final class ReadinessProbe {
   private final String path;
   /** A program may listen on any one of them. */
   private final List<String> addresses;
+  private final String hostAddress;
 
   ReadinessProbe(int port, String path, String hostAddress) {
     this.port = port;
     this.path = path;
+    this.hostAddress = hostAddress;
     addresses = Arrays.asList("127.0.0.1", hostAddress, "::1");
   }
 
@@ -33,15 +35,20 @@ final class ReadinessProbe {
   }
 
   boolean isListening() {
-    for (String address : addresses) {
-      try {
-        connect(address);
-        return true;
-      } catch (IOException e) {
-        // Another address may answer.
-      }
+    return addresses.stream().anyMatch(this::accepts);
+  }
+
+  boolean isListeningOnHostAddress() {
+    return accepts(hostAddress);
+  }
+
+  private boolean accepts(String address) {
+    try {
+      connect(address);
+      return true;
+    } catch (IOException e) {
+      return false;
     }
-    return false;
   }
 
   /** @return null if the program is ready */
