@@ -27,25 +27,38 @@ class PackWriter {
   private hash = createHash('sha256');
   private bytes = 0;
   private pending: Omit<ListedFile, 'pack'>[] = [];
+  private unwritten = { chunks: new Array<Buffer>(), bytes: 0 };
+  private writing = Promise.resolve();
 
   constructor(dir: string) {
     this.file = new PartialBackupFile(dir);
   }
 
   async add({ path, size, version }: FileIdentity, content: AsyncIterable<Buffer>): Promise<void> {
-    if (this.bytes + size > PACK_BYTES) await this.flush();
+    if (this.bytes + size > PACK_BYTES) await this.endPack();
     this.pending.push({ path, size, version, offset: this.bytes });
     for await (const chunk of content) {
       this.hash.update(chunk);
-      await this.file.append([chunk]);
+      this.unwritten.chunks.push(chunk);
+      if ((this.unwritten.bytes += chunk.length) >= PACK_BYTES) await this.startWrite(null);
     }
     this.bytes += size;
   }
 
-  async flush(): Promise<void> {
+  async finish(): Promise<void> {
+    await this.endPack();
+    await this.writing;
+  }
+
+  async discard(): Promise<void> {
+    await this.writing.catch(() => undefined);
+    await this.file.discard();
+  }
+
+  private async endPack(): Promise<void> {
     if (this.pending.length === 0) return;
     const pack = this.hash.digest('hex');
-    await this.file.commit(dataFileNameOf(pack));
+    await this.startWrite(dataFileNameOf(pack));
     this.packs.push({ sha256: pack, bytes: this.bytes });
     for (const { offset, ...file } of this.pending) this.listed.push({ ...file, pack, offset });
     this.hash = createHash('sha256');
@@ -53,8 +66,14 @@ class PackWriter {
     this.pending = [];
   }
 
-  discard(): Promise<void> {
-    return this.file.discard();
+  /** Waits only for the previous write, so that the disk works while more arrives. @param name completes the pack */
+  private async startWrite(name: string | null): Promise<void> {
+    const { chunks } = this.unwritten;
+    this.unwritten = { chunks: [], bytes: 0 };
+    await this.writing;
+    this.writing = this.file.append(chunks).then(() => (name === null ? undefined : this.file.commit(name)));
+    // The next write or `finish` reports a failure.
+    this.writing.catch(() => undefined);
   }
 }
 
@@ -94,7 +113,7 @@ export async function saveCheckpoint(
       if (file.content !== null) await writer.add(file, file.content);
       else if (earlier !== undefined) reused.push(earlier);
     }
-    await writer.flush();
+    await writer.finish();
   } finally {
     await writer.discard();
   }
