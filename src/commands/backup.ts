@@ -28,6 +28,11 @@ export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
       helpValue: 'TOPIC,',
       summary: 'Permanently remove the saved copies of these topics, and save only what Kafka has now.',
     }),
+    confirm: Flags.string({
+      dependsOn: ['forget'],
+      helpValue: 'NAME',
+      summary: 'Repeat the value of --forget instead of being prompted for it.',
+    }),
     check: Flags.boolean({
       exclusive: ['topics', 'exclude', 'keep', 'forget', 'check-every', 'allow', 'bootstrap-server', 'metrics-file'],
       summary: 'Only verify the files in the directory, and list its copies.',
@@ -52,6 +57,7 @@ export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
       keepMs: flags.keep === undefined ? null : parseBackupDuration('--keep', flags.keep),
       exclude: flags.exclude ?? [],
       forget: [...new Set(flags.forget)],
+      confirm: flags.confirm ?? null,
       checkEveryMs: flags['check-every'] === undefined ? null : parseBackupDuration('--check-every', flags['check-every']),
       allowDataLoss: flags.allow !== undefined,
       external: bootstrapServer === undefined ? null : { bootstrapServer, commandConfig, zookeeper },

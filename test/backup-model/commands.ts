@@ -34,7 +34,7 @@ export interface Exit<R> {
   readonly wasInterrupted: boolean;
 }
 
-export type BackupFlags = Pick<BackupOptions, 'topics' | 'exclude' | 'keepMs' | 'checkEveryMs' | 'allowDataLoss' | 'forget'>;
+export type BackupFlags = Pick<BackupOptions, 'topics' | 'exclude' | 'keepMs' | 'checkEveryMs' | 'allowDataLoss' | 'forget' | 'confirm'>;
 export type RestoreFlags = Partial<
   Pick<RestoreOptions, 'topics' | 'exclude' | 'copy' | 'allowDataLoss' | 'as' | 'until' | 'staging' | 'applications' | 'showPlan'>
 >;
@@ -49,7 +49,7 @@ const flowOptions = (signal: AbortSignal): FlowOptions => ({
   limit: [],
   offline: true,
   acceptNewHostKeys: false,
-  questions: { interactive: false, confirm: () => Promise.resolve(true), secret: notModelled, text: notModelled },
+  questions: { interactive: false, confirm: () => Promise.resolve(true), secret: notModelled, text: () => Promise.resolve(undefined) },
   sink: () => undefined,
   signal,
   env: {},
@@ -67,6 +67,8 @@ function withUnreadableGroup({ groups, missing }: ConsumerGroupList): ConsumerGr
 export class Commands {
   /** How far its clock is ahead of the cluster's. */
   clockAheadMs = 0;
+  /** What the backups have said before a confirmation, and while they ran. */
+  readonly notes: string[] = [];
   participant = NO_BACKUP_PARTICIPANT;
   applications: (send: Transport) => readonly ApplicationCheckpoint[] = () => [];
   readonly directory: InterceptedDirectory;
@@ -88,6 +90,7 @@ export class Commands {
     return this.run(interruptions, (process) =>
       backUpFrom(this.source(process, unreadable), {
         ...flowOptions(process.signal),
+        sink: (event) => void (event.kind === 'note' && this.notes.push(event.text)),
         ...flags,
         dir: this.directory.path,
         external,

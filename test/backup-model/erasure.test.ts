@@ -10,7 +10,7 @@ import { DAY, MemoryCluster } from './memory-cluster.js';
 import { topicOf, valuesOf, write } from './topic-values.js';
 
 const FLAGS = { topics: [], exclude: [], keepMs: null, checkEveryMs: null, allowDataLoss: false };
-const FORGET = { forget: ['orders'] };
+const FORGET = { forget: ['orders'], confirm: 'orders' };
 let dir: string;
 let cluster: MemoryCluster;
 let commands: Commands;
@@ -33,6 +33,40 @@ describe('--forget', () => {
   it('refuses a directory without a backup, and leaves it empty', async () => {
     const other = join(dir, 'misspelt');
     expect([await backUp(FORGET, new Commands(other, cluster, false)), existsSync(other)]).toEqual(['USAGE', false]);
+  });
+
+  it.each<[string, string, () => void]>([
+    ['unchanged', 'none', () => undefined],
+    ['cut by retention', 'up to 2', () => purge(2)],
+    ['deleted', 'up to 3', () => cluster.deleteTopic('orders')],
+    [
+      'created again',
+      'up to 3',
+      () => {
+        cluster.deleteTopic('orders');
+        write(cluster, 'orders', ['new']);
+      },
+    ],
+  ])('removes nothing without the name of a topic that is %s, and says what would be lost', async (_, lost, change) => {
+    change();
+    expect([await backUp({ ...FORGET, confirm: null }), await backUp({ ...FORGET, confirm: 'other' })]).toEqual([
+      'QUESTION_UNANSWERED',
+      'USAGE',
+    ]);
+    expect(stored()).toEqual(['ann', 'bob', 'eve']);
+    expect(commands.notes).toContain(`The backup has 3 records of orders. It is the only copy of ${lost}.`);
+  });
+
+  it('needs the name of every topic', async () => {
+    const both = { forget: ['orders', 'other'] };
+    expect([await backUp({ ...both, confirm: 'orders' }), await backUp({ ...both, confirm: 'orders,other' })]).toEqual(['USAGE', 0]);
+  });
+
+  it('says that the new copy of a compacted topic may have erased values', async () => {
+    cluster.createTopic('prices', 1, { 'cleanup.policy': 'compact' });
+    write(cluster, 'prices', ['old']);
+    const { result } = await commands.backup({ ...FLAGS, forget: ['prices'], confirm: 'prices' }, {}, undefined);
+    expect(result?.notes.join()).toContain('has every value that compaction has not removed yet');
   });
 
   it('keeps only what Kafka has, and does not count purged records as lost', async () => {

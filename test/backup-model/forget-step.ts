@@ -25,11 +25,11 @@ export async function checkForget(world: World): Promise<void> {
     world.reportAny('--forget keeps what Kafka has', `${name} lacks`, without(new Set(expected), idsOf((await world.probe(name)).records)));
   };
   cluster.now += 1000;
-  await commands.backup({ ...flags, forget: [name] }, { killAt: 1 + ((7 * world.trace.length) % 40) }, undefined);
+  await commands.backup({ ...flags, forget: [name], confirm: name }, { killAt: 1 + ((7 * world.trace.length) % 40) }, undefined);
   await requireRestorable([...live].filter((id) => saved.has(id)));
   for (const forget of [[name], []]) {
     cluster.now += 1000;
-    const exit = await commands.backup({ ...flags, forget }, {}, undefined);
+    const exit = await commands.backup({ ...flags, forget, confirm: name }, {}, undefined);
     if (exit.status === 'DATA_REFUSED') return;
     if (exit.status !== 0) world.report('--forget succeeds', describeExit(exit));
   }

@@ -12,6 +12,7 @@ import type { Action, ActionReport, RiskName, Stage } from '../../model/plan/act
 import { reconcile, type ApplyResult, type ReconcileDecision } from '../../run/reconcile/reconcile.js';
 import type { ClusterObservation } from '../../run/observe.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../../run/options.js';
+import { confirmTopicName } from '../../run/confirm.js';
 import { SKIP_UNREACHABLE } from '../../run/connections.js';
 import { withCommandRun, type Run } from '../../run/run.js';
 import { requireClusterMetadata, requireTopic } from '../../run/kafka-context.js';
@@ -189,26 +190,7 @@ export function consumersText(readers: readonly TopicConsumerGroup[]): string {
 }
 
 const confirm = (name: string, impact: readonly string[], options: TopicDeleteOptions): Promise<void> =>
-  confirmTopicName({ verb: 'delete', lost: `${name} and all its records`, impact }, options);
-
-export async function confirmTopicName(
-  { verb, lost, impact }: { readonly verb: 'delete' | 'purge'; readonly lost: string; readonly impact: readonly string[] },
-  options: Omit<TopicDeleteOptions, 'allow'>,
-): Promise<void> {
-  const name = options.topic;
-  for (const text of impact) options.sink({ kind: 'note', text });
-  const question = `This permanently deletes ${lost}. Type the topic name to confirm`;
-  const typed = options.confirm ?? (await options.questions.text(question));
-  if (typed === name) return;
-  const flag = `--confirm ${name}`;
-  if (typed === undefined) {
-    const message = `topics ${verb} requires the topic name as confirmation, but the session is not interactive.`;
-    throw new AppError('QUESTION_UNANSWERED', message, { todo: [`Pass the name on the command line: ${flag}`] });
-  }
-  throw new AppError('USAGE', `The confirmation "${typed}" does not match the topic name "${name}". Nothing was changed.`, {
-    todo: [`To ${verb} this topic, pass ${flag}`],
-  });
-}
+  confirmTopicName({ command: 'topics delete', name, lost: `${name} and all its records`, impact }, options);
 
 /** Null if the topic can be deleted. */
 export function findTopicDeletionBlocker(topic: string, cluster: Cluster): TopicDeletionBlocker | null {

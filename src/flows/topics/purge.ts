@@ -11,6 +11,7 @@ import { retentionOf } from '../../model/queries/topic-settings.js';
 import { isStaging } from '../../model/queries/topics.js';
 import type { TransactionAdmin } from '../../model/transactions.js';
 import type { DeletedOffsets } from '../../plan/disks/cuts.js';
+import { confirmTopicName } from '../../run/confirm.js';
 import { SKIP_UNREACHABLE } from '../../run/connections.js';
 import { requireClusterMetadata, requireTopic } from '../../run/kafka-context.js';
 import type { FlowOptions, Outcome } from '../../run/options.js';
@@ -20,7 +21,7 @@ import { sumOf } from '../../util/collections.js';
 import { formatLocalTime } from '../../util/local-time.js';
 import { formatList, pluralize } from '../../util/text.js';
 import { findTopicConsumerGroups } from './consumers.js';
-import { confirmTopicName, consumersText, findTopicDeletionBlocker } from './delete.js';
+import { consumersText, findTopicDeletionBlocker } from './delete.js';
 
 export interface TopicPurgeOptions extends FlowOptions {
   readonly topic: string;
@@ -79,7 +80,7 @@ async function runPurge(run: Run, options: TopicPurgeOptions): Promise<Outcome<T
       : []),
   ];
   if (deleted.length > 0) {
-    const readers = await findTopicConsumerGroups(topic, admin, sink);
+    const readers = await findTopicConsumerGroups(topic, admin, sink, deleted);
     const records = `up to ${pluralize(
       sumOf(deleted, ({ first, last }) => last + 1 - first),
       'record',
@@ -88,8 +89,9 @@ async function runPurge(run: Run, options: TopicPurgeOptions): Promise<Outcome<T
     const impact = [
       `${topic} has ${records}${scope} in ${pluralize(deleted.length, 'partition')}.`,
       ...(readers === null ? [] : [consumersText(readers)]),
+      ...(readers ?? []).flatMap(({ group, unread = 0 }) => (unread > 0 ? `The group ${group} has not read up to ${unread} of them.` : [])),
     ];
-    await confirmTopicName({ verb: 'purge', lost: `${records} of ${topic}`, impact }, options);
+    await confirmTopicName({ command: 'topics purge', name: topic, lost: `${records} of ${topic}`, impact }, options);
     const changes = [{ of: `topic ${topic}`, what: `records${before === null ? '' : ` before ${until}`} purged`, hosts: [] }];
     await applyAndRecordChange(run, { changes, clockOffsetMs }, async () => {
       if ((await readTopicId()) !== topicId) throw refusal(topic, 'it was deleted in the meantime', 'Run the same command again.');

@@ -11,7 +11,7 @@ import { writeFileAtomically } from '../../../util/atomic-write.js';
 import { HOUR_MS, parseDurationMs } from '../../../util/units.js';
 import { withDirectoryLock } from './backup/directory-lock.js';
 import { externalSource } from './backup/external-source.js';
-import { confirmForget } from './backup/forget.js';
+import { confirmForget } from './backup/forget-consent.js';
 import { gapNotes, unlistedFileNotes } from './backup/gaps.js';
 import { inspectCopies, verifyChecksums } from './backup/repair.js';
 import { runBackup, type BackupRequest } from './backup/run-backup.js';
@@ -38,7 +38,7 @@ export async function backup(options: BackupOptions, features: BackupFeatures): 
 
 export async function backUpFrom(source: BackupSource, options: BackupOptions): Promise<Outcome<BackupResult>> {
   const request = { ...options, dir: resolve(options.dir) };
-  await confirmForget(request, options);
+  await confirmForget(source, request);
   const result = await withDirectoryLock(request.dir, () => runBackup(source, request, options));
   const outcome = outcomeOf(options.external === null ? source.name : null, result);
   if (options.metricsFile !== null && outcome.ok) await writeMetrics(options.metricsFile, source.name);

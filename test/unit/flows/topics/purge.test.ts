@@ -1,5 +1,6 @@
 // Which offsets topics purge deletes, and when it counts as done.
 import { expect, it } from 'vitest';
+import { findTopicConsumerGroups } from '../../../../src/flows/topics/consumers.js';
 import { planPurge, requireDeleted } from '../../../../src/flows/topics/purge.js';
 import type { ReadResult } from '../../../../src/model/observed.js';
 
@@ -34,4 +35,14 @@ it('fails unless every replica starts after the purged offsets', async () => {
   expect(() => requireDeleted('t', deleted, lagging)).toThrow('t/0 (it starts at offset 19)');
   expect(() => requireDeleted('t', deleted, new Map())).toThrow('t/0 (no result)');
   requireDeleted('t', deleted, await read(20));
+});
+
+it.each([
+  [null, 10],
+  [13, 7],
+  [25, 0],
+])('counts what a group at offset %j has not read', async (committed, unread) => {
+  const partitions = [{ topic: 't', partition: 0, owner: null, committed, committedAt: null, storage: 'kafka' as const, reason: '' }];
+  const admin = { groups: () => Promise.resolve({ groups: [{ name: 'billing', members: [], partitions }], missing: [] }) };
+  expect(await findTopicConsumerGroups('t', admin, () => undefined, [{ partition: 0, first: 10, last: 19 }])).toMatchObject([{ unread }]);
 });

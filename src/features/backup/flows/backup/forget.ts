@@ -3,13 +3,12 @@
 import { rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { AppError } from '../../../../errors/app-error.js';
-import { requireConfirmation } from '../../../../run/confirm.js';
-import type { FlowOptions } from '../../../../run/options.js';
 import { matchesAnyPattern, type TopicSelection } from '../../../../model/queries/topic-patterns.js';
 import { sumOf } from '../../../../util/collections.js';
 import { formatList, pluralize } from '../../../../util/text.js';
 import { commitManifest, openBackup, type Backup } from '../../live/directory.js';
 import { backupWriteError, listDirectory } from '../../live/files.js';
+import { compactionOf } from '../../model/copies.js';
 import { sumOver, type TopicCopy } from '../../model/manifest.js';
 import type { SourceState } from './cluster-state.js';
 import { withDirectoryLock } from './directory-lock.js';
@@ -19,6 +18,8 @@ export interface ForgetRequest extends TopicSelection {
   readonly dir: string;
   /** The topics whose saved copies are replaced by what Kafka has now. */
   readonly forget?: readonly string[];
+  /** The value of --confirm. Without it, the user is asked. */
+  readonly confirm?: string | null;
 }
 
 const topicDirsOf = (dir: string): Promise<readonly string[]> => listDirectory(join(dir, 'topics'));
@@ -30,20 +31,9 @@ async function peerDirsOf(dir: string): Promise<readonly string[]> {
   return [root, ...(await listDirectory(root)).filter(isPeerName).map((name) => join(root, name))].filter((one) => one !== dir);
 }
 
-/**
- * Runs before the directory is claimed, because a misspelt one would get a new backup while the records stay in the real one.
- * @throws AppError USAGE
- */
-export async function confirmForget({ dir, forget = [] }: ForgetRequest, flow: FlowOptions): Promise<void> {
-  if (forget.length === 0) return;
-  if (!(await listDirectory(dir)).some((name) => ['backup.json', 'topics'].includes(name)))
-    throw new AppError('USAGE', 'There is no backup to remove records from. Nothing was changed.', {
-      where: { file: dir },
-      todo: ['Name the directory of the backup.'],
-    });
-  const question = `Remove the saved copies of ${formatList(forget)}, also the records that retention has deleted from Kafka?`;
-  if (flow.questions.interactive) await requireConfirmation(flow, 'backup --forget', question);
-}
+/** Those with a directory in this backup, or in that of the other cluster of a pair. */
+export const storedTopicsOf = async (dir: string): Promise<readonly string[]> =>
+  (await Promise.all([dir, ...(await peerDirsOf(dir))].map(topicDirsOf))).flat();
 
 /** @param state with only the restores that are in progress @throws AppError USAGE, DATA_REFUSED */
 export async function requireForgettable(
@@ -52,8 +42,7 @@ export async function requireForgettable(
   { topics, existing, staged, restores }: SourceState,
 ): Promise<void> {
   if (forget.length === 0) return;
-  const stored = await Promise.all([dir, ...(await peerDirsOf(dir))].map(topicDirsOf));
-  const known = [...new Set([...[...copies, ...topics].map(({ topic }) => topic), ...stored.flat()])];
+  const known = [...new Set([...[...copies, ...topics].map(({ topic }) => topic), ...(await storedTopicsOf(dir))])];
   const inUse = [...restores.values()].map(({ copy }) => copy);
   for (const name of forget) {
     if (!known.includes(name))
@@ -105,6 +94,10 @@ export async function removeForgottenFiles(
         before.filter((copy) => copy.topic === topic),
       ),
     );
+    if (manifest.copies.some((copy) => copy.topic === topic && compactionOf(copy) === true && sumOver(copy, 'records') > 0))
+      notes.push(
+        `The new copy of ${topic} has every value that compaction has not removed yet. If "fams-ops topics tail ${topic} --from earliest --grep TEXT" still finds an erased one, run this command again once it is gone.`,
+      );
     for (const peer of await peerDirsOf(dir)) {
       if (!(await topicDirsOf(peer)).includes(topic)) continue;
       await withDirectoryLock(peer, async () => {

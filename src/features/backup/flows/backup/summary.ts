@@ -94,7 +94,7 @@ export const lostRecordLines = ({ topics }: BackupResult): readonly string[] =>
     .filter(({ lost }) => lost > 0)
     .map(
       ({ name, lost }) =>
-        `Up to ${pluralize(lost, 'record')} of ${name} were deleted before they could be backed up. Back up more often, or raise the topic's retention.`,
+        `Up to ${pluralize(lost, 'record')} of ${name} were deleted before they could be backed up. Unless they were purged, back up more often, or raise the topic's retention.`,
     );
 
 export class IncompleteBackupError extends AppError {

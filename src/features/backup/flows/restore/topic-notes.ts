@@ -35,7 +35,8 @@ export function missingRecordNotes({ name, copy, partitions }: TopicRestore): re
   const added = sumOf(partitions, ({ from, to }) => Math.max(0, from - to));
   return present([
     pruned > 0 && `The backup lacks the first ${pluralize(pruned, 'record')} of ${copy.topic}, which --keep has pruned.`,
-    lost > 0 && `The backup lacks up to ${pluralize(lost, 'record')} of ${copy.topic} that retention deleted between two backups.`,
+    lost > 0 &&
+      `The backup lacks up to ${pluralize(lost, 'record')} of ${copy.topic} that retention or a purge deleted between two backups.`,
     ...gapNotes(copy),
     heldBack > 0 &&
       `The backup lacks the last ${pluralize(heldBack, 'offset')} of ${copy.topic}, because a transaction was open. Back up again if you need them.`,
