@@ -24,6 +24,8 @@ export interface SettingsChange {
   readonly after: TopicSettings;
   /** Where the new settings come from or hold, if not from the topic's own configs: `a broker default`. */
   readonly origin?: string;
+  /** Whether a limit gets stricter because the topic loses its own value, as when an included file is missing. */
+  readonly losesOwnLimit?: boolean;
   /** False if a later step of the plan changes the settings again. */
   readonly isFinal?: boolean;
   /** Set if the topic is in another cluster than the run's own. */
@@ -46,8 +48,8 @@ const droppedIn = ({ first, keptFrom, compacted }: PartitionLoss): number => kep
 const sizeOf = (loss: TopicLoss): number => (loss.ok ? sumOf([...loss.value.values()], droppedIn) : Number.MAX_SAFE_INTEGER);
 
 /** Among changes that delete equally much today. A topic has several if its brokers' defaults differ. */
-const laterRank = ({ before, after, isFinal }: SettingsChange): number =>
-  isFinal === false ? 0 : 1 + Number(endsUnlimitedRetention(dropRulesOf(before), dropRulesOf(after)));
+const laterRank = ({ before, after, isFinal, losesOwnLimit = false }: SettingsChange): number =>
+  isFinal === false ? 0 : 1 + Number(losesOwnLimit || endsUnlimitedRetention(dropRulesOf(before), dropRulesOf(after)));
 
 /** At most one consequence per topic, the largest loss first. */
 export async function recordLosses(all: readonly SettingsChange[], logs: LogInspector): Promise<readonly Consequence[]> {
@@ -97,19 +99,26 @@ function describeLoss({ before }: SettingsChange, byPartition: ReadonlyMap<strin
 
 const recordsIn = (losses: ReadonlyMap<string, PartitionLoss>): number => sumOf([...losses.values()], ({ first, end }) => end - first);
 
-/** For a change that deletes nothing today. It needs a confirmation only if existing records were to be kept for ever. */
+/** For a change that deletes nothing today. It needs a confirmation only if existing records were to be kept for ever, or nobody has written the new limit. */
 function laterLosses(change: SettingsChange, records: number): readonly Consequence[] {
   const { before, after } = change;
   // A standby only follows its primary, where the change is confirmed.
-  const expires = change.cluster === undefined && endsUnlimitedRetention(dropRulesOf(before), dropRulesOf(after));
+  const wasUnlimited = endsUnlimitedRetention(dropRulesOf(before), dropRulesOf(after));
+  const expires = change.cluster === undefined && (wasUnlimited || change.losesOwnLimit === true);
   const head = `${headOf(change)} deletes nothing yet, but`;
   if (expires && records > 0) {
     const count = `${isCompacted(before) ? 'up to ' : ''}${formatCount(records)} existing record${records === 1 ? '' : 's'}`;
-    return [deletion(change, `${head} ${count} that had no time limit will expire`)];
+    return [deletion(change, `${head} ${count} ${wasUnlimited ? 'that had no time limit will expire' : 'will expire sooner'}`)];
   }
   const effects = describeTightLimits(after, before);
   if (!expires && effects.length === 0) return [];
-  return [{ kind: 'weakens-durability', key: keyOf(change), text: `${head} ${effects.join(' and ') || 'new records will expire'}` }];
+  return [
+    {
+      kind: 'weakens-durability',
+      key: keyOf(change),
+      text: `${head} ${effects.join(' and ') || `new records will expire${wasUnlimited ? '' : ' sooner'}`}`,
+    },
+  ];
 }
 
 interface Reader {

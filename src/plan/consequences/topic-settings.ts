@@ -4,7 +4,7 @@ import type { TopicState } from '../../model/observed.js';
 import { KAFKA_INTERNAL_TOPICS, PROBE_TOPIC } from '../../model/queries/internal-topics.js';
 import { groupBy } from '../../util/collections.js';
 import type { DefaultsChange } from './broker-defaults.js';
-import { DROP_KEYS, type TopicSettings } from './drop-rules.js';
+import { DROP_KEYS, dropsMore, type TopicSettings } from './drop-rules.js';
 import type { SettingsChange } from './record-loss.js';
 
 export interface PlannedAlterations {
@@ -55,12 +55,15 @@ export function topicTransitions(
         const changed = differ(head.before, after);
         const inherited = changed.filter((key) => !Object.hasOwn(final, key));
         const origin = `${inherited.length < changed.length ? 'partly ' : ''}the broker default`;
+        const losesOwnLimit = inherited.some(
+          (key) => key.startsWith('retention.') && Object.hasOwn(config, key) && dropsMore({ ...after, [key]: config[key] ?? '' }, after),
+        );
         const passed = [
           { ...defaults.before, ...middle },
           { ...defaults.after, ...middle },
         ].filter((between) => differ(between, after).length > 0);
         return [
-          { ...head, after, isFinal: true, ...(inherited.length > 0 && { origin }) },
+          { ...head, after, isFinal: true, ...(losesOwnLimit && { losesOwnLimit }), ...(inherited.length > 0 && { origin }) },
           ...passed.map((between) => ({ ...head, after: between, isFinal: false, origin: 'until all changes of this run are applied' })),
         ];
       });

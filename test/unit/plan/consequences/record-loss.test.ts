@@ -6,6 +6,7 @@ import type { LogInspector, PartitionNumbers, ScannedRecord } from '../../../../
 import type { TopicSettings } from '../../../../src/plan/consequences/drop-rules.js';
 import { lowerOffsetsRetention, offsetLosses } from '../../../../src/plan/consequences/offset-loss.js';
 import { recordLosses, type SettingsChange } from '../../../../src/plan/consequences/record-loss.js';
+import { topicTransitions } from '../../../../src/plan/consequences/topic-settings.js';
 import { DAY_MS, HOUR_MS } from '../../../../src/util/units.js';
 
 const NOW = Date.UTC(2027, 0, 1);
@@ -208,6 +209,22 @@ describe('a change that deletes nothing today', () => {
       expect.stringMatching(/^deletes-data: .* 1,000 existing records .* will expire$/),
     ]);
     expect(await linesOf(change(after, before), inspector([]))).toEqual([expect.stringMatching(/^weakens-durability: .* will expire$/)]);
+  });
+
+  it.each([
+    ['is removed', { set: {}, unset: ['retention.ms'] }, 365, ['deletes-data']],
+    ['is lowered explicitly', { set: { 'retention.ms': days(30) }, unset: [] }, 365, []],
+    ['is removed, and was below the default', { set: { 'retention.bytes': String(2 ** 30) }, unset: ['retention.ms'] }, 25, []],
+  ])("needs a confirmation only for a lower default: the topic's own retention %s", async (_, edit, own, kinds) => {
+    const topic = {
+      name: 'orders',
+      config: { 'retention.ms': days(own) },
+      partitions: [{ partition: 0, leader: 1, replicas: [1], isr: [1] }],
+    };
+    const changes = topicTransitions([topic], { early: [], late: [{ name: 'orders', change: { ...edit, partitions: null } }] }, [
+      { broker: 1, before: BASE, after: BASE },
+    ]);
+    expect((await recordLosses(changes, inspector(LOG))).map(({ kind }) => kind)).toEqual(kinds);
   });
 
   it('is ignored if a later step of the plan undoes it', async () => {
