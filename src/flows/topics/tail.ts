@@ -13,7 +13,6 @@ import { boundsText, noRecordsMessage, rangeText } from './tail/notes.js';
 import { createPrefetchingFetch, type FetchStart } from './tail/prefetch.js';
 import {
   containsText,
-  FETCH_MAX_BYTES,
   readLastRecords,
   readOffsetRange,
   searchPartitionBackwards,
@@ -22,12 +21,13 @@ import {
   type PartitionSearchState,
   type RecordQuery,
 } from './tail/read-records.js';
+import { FETCH_MAX_BYTES } from './tail/search-range.js';
 import { recordDecoderFor, type SchemaRegistryOptions } from './tail/schema-registry.js';
 import { listOpenTransactions } from './transactions.js';
 import { formatLocalTime } from '../../util/local-time.js';
+import { pluralize } from '../../util/text.js';
 import { sumOf } from '../../util/collections.js';
 import { systemClock } from '../../util/clock.js';
-import { secretsOf } from '../../model/queries/secrets.js';
 
 export interface TopicTailOptions extends FlowOptions, SchemaRegistryOptions {
   readonly topic: string;
@@ -99,8 +99,7 @@ class TopicTail {
   }
 
   async useSchemaRegistry(): Promise<void> {
-    const env = secretsOf(this.kafka.cluster, this.options.env);
-    const decoder = await recordDecoderFor(this.kafka.cluster.schemaRegistry, { ...this.options, env }, this.noteUnreadable);
+    const decoder = await recordDecoderFor(this.kafka.cluster, this.options, this.noteUnreadable);
     const { grep } = this.options;
     const containing = grep === null || decoder !== null ? undefined : storedPartOf(grep);
     this.reader = { ...this.reader, containing, decode: decoder?.decode.bind(decoder) };
@@ -164,6 +163,9 @@ class TopicTail {
       return { ...log, from: startOffsetOf(position, log, bounds) };
     });
     await this.printPartitions(starts);
+    const scanned = sumOf(starts, ({ from, end }) => Math.max(0, end - from));
+    if (this.options.grep !== null && this.printed === 0 && this.complete && !this.options.signal.aborted)
+      this.note(`0 matches in ${pluralize(scanned, 'record')}.`);
   }
 
   /** Prints one partition at a time, each up to the end offset read at startup. */

@@ -1,8 +1,9 @@
 // Reads a partition forwards, or searches it backwards for the newest matches. Unreadable records are reported and skipped.
-import type { FetchedRecord, FetchedRecords, KafkaAdmin } from '../../../model/kafka-admin.js';
+import type { FetchedRecord, KafkaAdmin } from '../../../model/kafka-admin.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import { readRange } from '../../../model/read-range.js';
 import { mapInParallel } from '../../../util/collections.js';
+import { FETCH_MAX_BYTES, searchRange } from './search-range.js';
 
 export interface PartitionReader {
   readonly admin: Pick<KafkaAdmin, 'fetch'>;
@@ -10,28 +11,6 @@ export interface PartitionReader {
   readonly decode?: ((record: FetchedRecord) => Promise<FetchedRecord>) | undefined;
   /** Records without these bytes may be skipped. */
   readonly containing?: Buffer | undefined;
-}
-
-/** Fetch size: several thousand typical records, yet small enough for a slow connection. */
-export const FETCH_MAX_BYTES = 1 << 20;
-const MAX_SEARCH_FETCH_BYTES = 8 << 20;
-const QUICK_FETCH_MS = 500;
-
-/** A search needs few of the records, so its fetches grow while they are quick and far from `to`. */
-function searchingFetch(
-  { admin, containing }: PartitionReader,
-  partition: PartitionId,
-  to: number,
-): (at: number) => Promise<FetchedRecords> {
-  let bytes = FETCH_MAX_BYTES;
-  return async (at) => {
-    const began = performance.now();
-    const fetched = await admin.fetch(partition, at, bytes, containing);
-    const remaining = Math.ceil((bytes * (to - fetched.next)) / Math.max(1, fetched.next - at));
-    const next = performance.now() - began < QUICK_FETCH_MS ? 2 * bytes : bytes >> 1;
-    bytes = Math.max(FETCH_MAX_BYTES, Math.min(next, remaining, MAX_SEARCH_FETCH_BYTES));
-    return fetched;
-  };
 }
 
 /**
@@ -47,10 +26,10 @@ export async function readOffsetRange(
 ): Promise<number> {
   const { admin, onUnreadable, decode, containing } = reader;
   const name = partitionName(partition);
-  const fetch =
-    containing === undefined ? (at: number) => admin.fetch(partition, at, FETCH_MAX_BYTES) : searchingFetch(reader, partition, to);
+  const fetch = (at: number, bytes = FETCH_MAX_BYTES) => admin.fetch(partition, at, bytes, containing);
+  const read = containing === undefined ? readRange : searchRange;
   let reached = from;
-  for await (const { records, unreadable, next } of readRange({ name, from, to, fetch, mayEndEarly: true })) {
+  for await (const { records, unreadable, next } of read({ name, from, to, fetch, mayEndEarly: true })) {
     for (const { offset, reason } of unreadable)
       if (offset < to) onUnreadable(`${name}: could not read the batch ending at offset ${offset}: ${reason}`);
     reached = Math.min(next, to);

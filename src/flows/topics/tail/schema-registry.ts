@@ -2,7 +2,8 @@
 import { readPemFile } from '../../../certificates/tls-files.js';
 import { AppError } from '../../../errors/app-error.js';
 import { validateServiceUrl } from '../../../inventory/schema/services.js';
-import type { SchemaRegistrySettings } from '../../../model/cluster.js';
+import type { Cluster, SchemaRegistrySettings } from '../../../model/cluster.js';
+import { secretsOf, secretsPlaceOf } from '../../../model/queries/secrets.js';
 import type { FlowOptions } from '../../../run/options.js';
 import { RecordDecoder } from '../../../wire/schemas/records.js';
 import { unescape } from 'node:querystring';
@@ -39,18 +40,21 @@ async function readPem(path: string): Promise<string> {
 
 /** Null without a registry. @throws AppError USAGE */
 export async function recordDecoderFor(
-  declared: SchemaRegistrySettings | undefined,
+  cluster: Pick<Cluster, 'schemaRegistry' | 'envFile'>,
   { schemaRegistry, schemaRegistryCa, raw = false, env, signal }: SchemaRegistryOptions,
   onOutage: (text: string) => void,
 ): Promise<RecordDecoder | null> {
-  const settings = raw ? undefined : settingsOf(declared, schemaRegistry);
+  const settings = raw ? undefined : settingsOf(cluster.schemaRegistry, schemaRegistry);
   if (settings === undefined) return null;
   const { origin, pathname, username } = new URL(settings.url);
   const { passwordEnv = PASSWORD_VARIABLE, certificate } = settings;
   const user = username === '' ? settings.user : unescape(username);
-  const password = env[passwordEnv] ?? '';
+  const password = secretsOf(cluster, env)[passwordEnv] ?? '';
   if (user !== undefined && password === '')
-    throw usageError(`${passwordEnv} is not set.`, `Set it to the password of ${user} at the schema registry, or pass --raw.`);
+    throw usageError(
+      `${passwordEnv} is not set${secretsPlaceOf(cluster)}.`,
+      `Set it to the password of ${user} at the schema registry, or pass --raw.`,
+    );
   const ca = schemaRegistryCa ?? settings.ca;
   const own = certificate === undefined ? undefined : await readPem(certificate);
   const tls = { ...(ca !== undefined && { ca: await readPem(ca) }), ...(own !== undefined && { cert: own, key: own }) };
