@@ -15,6 +15,7 @@ import { repairInventory } from './text/repair.js';
 import { checkConfigSections } from './rules/config.js';
 import { checkDirectoryOverlap } from './rules/directories.js';
 import type { InventoryRuleContext } from './rules/context.js';
+import { checkEnvFileOwner } from './rules/env-file.js';
 import { checkGroupPrefixOverlap } from './rules/users.js';
 import { checkKafkaVersionSupport } from './rules/generation.js';
 import { checkInventoryHosts, checkDuplicateHosts, checkHostRolesExist } from './rules/hosts.js';
@@ -29,6 +30,7 @@ import { singleFile } from './include/files.js';
 import { mergeFiles } from './include/merge.js';
 import type { InventorySource } from './include/source.js';
 import { FEATURE_RULES } from '../registry/inventory.js';
+import { isObject } from '../util/json.js';
 import { pluralize } from '../util/text.js';
 
 interface ParseOptions extends ClusterModelOptions {
@@ -50,7 +52,8 @@ export function parseInventorySource(source: InventorySource, options: ParseOpti
   const problems = new InventoryProblemCollector(source);
   const cluster = source.value === undefined ? undefined : validate(source, problems, options);
   const errors = problems.list('error');
-  if (cluster === undefined || errors.length > 0) throw invalidInventoryError(source.files.top.path, errors, findOmission(source, options));
+  if (cluster === undefined || errors.length > 0)
+    throw invalidInventoryError(source.files.top.path, errors, headlineHintOf(source, options));
   return deepFreeze({ cluster, warnings: [...problems.list('warning')] });
 }
 
@@ -104,6 +107,7 @@ function validate(
     uniqueHosts: checkDuplicateHosts({ cluster, inventory, problems }),
     hostsValid: rolesKnown && !issues.some(affectsHostsOrRoles),
   };
+  checkEnvFileOwner(context);
   checkKafkaVersionSupport(context);
   checkGroupPrefixOverlap(context);
   checkInventoryHosts(context);
@@ -154,18 +158,22 @@ const OMISSION_HINTS: Readonly<Record<OmittedLine, string>> = {
   host: "It is valid with one more broker. If a host's line was lost, put it back first. ",
 };
 
-function invalidInventoryError(file: string, problems: readonly InventoryProblem[], omission: Omission | null): AppError {
+function headlineHintOf(source: InventorySource, options: ParseOptions): string {
+  const { value } = source;
+  if (isObject(value) && Object.keys(value).length > 0 && !('cluster' in value) && !('hosts' in value))
+    return 'It has neither cluster nor hosts. If another file includes this one, pass that file with -i, and ignore the problems. ';
+  const omission = findOmission(source, options);
+  return omission === null ? '' : OMISSION_HINTS[omission.line];
+}
+
+function invalidInventoryError(file: string, problems: readonly InventoryProblem[], hint: string): AppError {
   const count = pluralize(problems.length, 'problem');
   const [first] = problems;
-  return new AppError(
-    'INVENTORY_INVALID',
-    `The inventory has ${count}. ${omission === null ? '' : OMISSION_HINTS[omission.line]}Nothing was changed.`,
-    {
-      where: { file, ...(first && { file: first.file, line: first.line, column: first.column }) },
-      todo: ['Fix the problems above, then run the command again.'],
-      problems,
-    },
-  );
+  return new AppError('INVENTORY_INVALID', `The inventory has ${count}. ${hint}Nothing was changed.`, {
+    where: { file, ...(first && { file: first.file, line: first.line, column: first.column }) },
+    todo: ['Fix the problems above, then run the command again.'],
+    problems,
+  });
 }
 
 function deepFreeze<T>(value: T): T {

@@ -77,6 +77,11 @@ const readerOf = ({ texts }: FileCommit): IncludeReader => ({
   async list(pattern) {
     const [directory, matcher] = await Promise.all([realPathOf(pattern.directory), compileGlob(pattern.glob)]);
     const names = [...texts.keys()].map((path) => relative(directory, path)).filter((name) => matcher.match(name));
-    return names.length === 0 ? DISK_READER.list(pattern) : names.map((name) => join(pattern.directory, name));
+    const onDisk = await DISK_READER.list(pattern);
+    if (names.length === 0) return onDisk;
+    // A commit has a link to a directory, but not the files behind it.
+    const reals = await Promise.all(onDisk.map(realPathOf));
+    const linked = onDisk.filter((path, i) => reals[i] !== join(directory, relative(pattern.directory, path)));
+    return [...new Set([...names.map((name) => join(pattern.directory, name)), ...linked])];
   },
 });

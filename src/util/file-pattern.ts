@@ -1,5 +1,5 @@
 // Glob patterns for local files. Node.js 20 has none.
-import { readdir, stat } from 'node:fs/promises';
+import { readdir, realpath, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Minimatch } from 'minimatch';
 
@@ -27,17 +27,19 @@ export const compileGlob = async (glob: string): Promise<Minimatch> =>
 export async function findMatches({ directory, glob }: FilePattern): Promise<readonly string[]> {
   const matcher = await compileGlob(glob);
   const found: string[] = [];
-  const pending = (await isDirectory(directory)) ? [''] : [];
+  const pending = (await isDirectory(directory)) ? [{ parent: '', ancestors: [await realpath(directory)] }] : [];
   let seen = 0;
-  for (const parent of pending)
+  for (const { parent, ancestors } of pending)
     for (const entry of await readdir(join(directory, parent), { withFileTypes: true })) {
       if (++seen > MAX_ENTRIES) throw new Error(`${directory} has more than ${MAX_ENTRIES} entries`);
       const name = join(parent, entry.name);
       if (!matcher.match(name, true)) continue;
-      const isLinkedDirectory = entry.isSymbolicLink() && (await isDirectory(join(directory, name)));
-      // As in a shell, ** follows no link, which could lead in a circle.
-      if (entry.isDirectory() || (isLinkedDirectory && !glob.includes('**'))) pending.push(name);
-      else if (!isLinkedDirectory && matcher.match(name)) found.push(join(directory, name));
+      const path = join(directory, name);
+      if (entry.isDirectory() || (entry.isSymbolicLink() && (await isDirectory(path)))) {
+        // Unlike in a shell, ** follows links, or their files would silently be left out. One may lead in a circle.
+        const real = await realpath(path);
+        if (!ancestors.includes(real)) pending.push({ parent: name, ancestors: [...ancestors, real] });
+      } else if (matcher.match(name)) found.push(path);
     }
   return found;
 }

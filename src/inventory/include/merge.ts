@@ -26,7 +26,7 @@ export function mergeFiles(files: InventoryFiles): InventorySource {
   const roots = all.map((file): Origin => ({ file, path: [], value: ownValueOf(file, top) }));
   const merger = new Merger();
   const root = roots.find(({ value }) => !isObject(value)) ?? merger.merge(roots, '');
-  return new InventorySource(files, root, [...merger.faults, ...inheritedFromOtherCluster(root)]);
+  return new InventorySource(files, root, [...merger.faults, ...inheritedFromOtherCluster(root, included)]);
 }
 
 /** Without `include`, and with paths that are relative to the top file. */
@@ -133,13 +133,15 @@ function nameOf(entry: unknown, { shorthand, defaultName }: NamedList): string |
 }
 
 /** A staging inventory that includes the one of production must get neither its hosts nor its secrets. */
-function inheritedFromOtherCluster({ children, value }: Origin): readonly IncludeFault[] {
+function inheritedFromOtherCluster({ children, value }: Origin, included: readonly InventoryFile[]): readonly IncludeFault[] {
   const cluster = valueAtKeyPath(value, ['cluster']);
-  const hosts = children?.get('hosts')?.children?.values() ?? [];
-  const inherited = [...hosts, children?.get('envFile')].filter((origin) => origin !== undefined);
+  const clusterOf = ({ yaml }: InventoryFile): unknown => valueAtKeyPath(yaml.value, ['cluster']);
+  const others = included.filter((file) => ![undefined, cluster].includes(clusterOf(file)));
+  const hosts = children?.get('hosts');
+  const inherited = [...(hosts?.children?.values() ?? [hosts]), children?.get('envFile')].filter((origin) => origin !== undefined);
   return inherited.flatMap(({ file, path }) => {
-    const other = valueAtKeyPath(file.yaml.value, ['cluster']);
-    if (typeof other !== 'string' || typeof cluster !== 'string' || other === cluster) return [];
+    const [other] = others.filter((one) => one === file || one.included.has(file)).map(clusterOf);
+    if (typeof other !== 'string' || typeof cluster !== 'string') return [];
     const message = `belongs to cluster ${quoteForMessage(other)}, and would also be used for ${quoteForMessage(cluster)}`;
     return [{ file, path, message, hint: 'Move what the clusters share to a file without "cluster", and include that in both.' }];
   });

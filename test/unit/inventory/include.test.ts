@@ -75,6 +75,21 @@ users: [{ name: shop, read: [orders], write: [orders] }]`,
     expect(await project.problems('staging.yaml')).toEqual([`top.yaml:3 hosts[0] ${message}`, `top.yaml:4 envFile ${message}`]);
   });
 
+  it.each<[Files, string]>([
+    [{}, 'top.yaml:3'],
+    [{ 'top.yaml': TOP.replace(/hosts.*/, ''), 'teams/a.yaml': 'hosts: [127.0.0.1]' }, 'teams/a.yaml:1'],
+  ])('refuses to inherit all hosts of another cluster: %j', async (files, place) => {
+    const project = projectWith({ ...files, 'staging.yaml': 'include: top.yaml\ncluster: staging' });
+    expect(await project.problems('staging.yaml')).toEqual([expect.stringContaining(`${place} hosts belongs to cluster "production"`)]);
+  });
+
+  it('follows links to directories with **, but not in a circle', async () => {
+    const project = projectWith({ 'top.yaml': TOP.replace('*.yaml', '**/*.yaml'), 'shop/kafka.yaml': 'topics: [{ name: orders }]' });
+    symlinkSync('../shop', project.path('teams/shop'));
+    symlinkSync('../teams', project.path('shop/teams'));
+    expect(declared(await project.load())).toMatchObject([{ name: 'orders' }]);
+  });
+
   it.each<[string, Files]>([
     ['a BOM and CRLF', { 'teams/a.yaml': '\uFEFFtopics:\r\n  - name: orders\r\n' }],
     ['backslashes', { 'top.yaml': TOP.replace('teams/', '.\\teams\\') }],
@@ -139,6 +154,20 @@ describe('problems', () => {
     const error = await projectWith({ 'teams/a.yaml': text }).error();
     expect(error.problems.map(({ hint }) => hint)).toEqual([expect.stringContaining('top-level key')]);
     expect(JSON.stringify(error.toDocument())).not.toContain(text);
+  });
+
+  it('advises the including file for one that has no cluster and no hosts', async () => {
+    const { message } = await projectWith({ 'teams/a.yaml': 'users: [{ name: shop }]' }).error('teams/a.yaml');
+    expect(message).toContain('pass that file with -i');
+  });
+
+  it.each([
+    ['base.yaml', 1],
+    ['top.yaml', 0],
+  ])('for an envFile in %s, has %i warnings of shared secrets', async (name, count) => {
+    const project = projectWith({ [name]: `${name === 'top.yaml' ? TOP : BASE}envFile: a.env` });
+    const { warnings } = await loadInventory(project.path('top.yaml'));
+    expect(warnings.filter(({ message }) => message.includes('same secrets'))).toHaveLength(count);
   });
 
   it('finds a cycle through a link', async () => {

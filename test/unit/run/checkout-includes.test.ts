@@ -1,6 +1,6 @@
 // @module-tag git
 // The standing of real git checkouts whose inventory has several files.
-import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { loadInventory } from '../../../src/inventory/load.js';
@@ -53,6 +53,18 @@ it('finds the last inventory in files that have since been deleted or are no lon
   commit('main', all);
   git('main', 'rm', 'one.yaml', 'two.yaml', 'teams/gone.yaml');
   commit('main', { 'fams.yaml': `${topWith('teams/kept.yaml')}${shop('a, c')}` });
+  expect(await standing('main')).toBe('new');
+});
+
+it('finds the last inventory in files behind a link to a directory', async () => {
+  clone('author');
+  for (const dir of ['author', 'main']) {
+    commit(dir, { 'fams.yaml': topWith("['teams/**/*.yaml']"), 'teams/own.yaml': '', 'shop/kafka.yaml': shop('a, b') });
+    symlinkSync('../shop', join(root, dir, 'teams/shop'));
+    commit(dir, {});
+  }
+  await apply('author');
+  appendFileSync(join(root, 'main', 'fams.yaml'), 'topics: [{ name: more }]');
   expect(await standing('main')).toBe('new');
 });
 
