@@ -7,13 +7,19 @@ import type { IssuedCredentials } from '../flows/client-config/credentials.js';
 export function clientConfigText(result: ClientConfigOutput): string {
   if (result.login !== null) return credentialsText(result.login);
   if (result.file !== undefined && result.format !== undefined)
-    return `Wrote the client config to ${result.file}.\n${usageOf(result.format, result.file)}`;
+    return [
+      `Wrote the client config to ${result.file}.`,
+      usageOf(result.format, result.file),
+      ...(result.format === 'librdkafka' && result.zookeeper !== null ? [NO_GROUP_PROTOCOL] : []),
+    ].join('\n');
   const settings = [...clientPropertiesLines(result), ...(result.authorities === null ? [] : saslSettings(result.authorities))];
   const topics = result.topics.map(
     (topic) => `# topic ${topic.name}: ${topic.partitions} partitions, replication factor ${topic.replicationFactor}`,
   );
   return [...settings, ...topics].join('\n');
 }
+
+const NO_GROUP_PROTOCOL = 'Kafka 0.8 has no group protocol, so a consumer must call assign() instead of subscribe().';
 
 const usageOf = (format: JsonFormat, file: string): string => `To use it: export ${FORMAT_VARIABLES[format]}=${quoteShellArg(file)}`;
 

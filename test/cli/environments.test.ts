@@ -31,7 +31,7 @@ hosts:
 it('client-config --format librdkafka needs no user on an open cluster, and replaces only its own file', async () => {
   const write = () => sandbox.run('client-config', '--format', 'librdkafka', '-i', sandbox.write('open.yaml', HEAD));
   await write();
-  expect((await write()).stdout).toMatch(/export FAMS_OPS_KAFKA_CONFIG=.*shop\.librdkafka\.json/);
+  expect((await write()).stdout).toMatch(/export FAMS_OPS_KAFKA_CONFIG=.*shop\.librdkafka\.json[^]*call assign\(\)/);
   expect(JSON.parse(readFileSync(join(sandbox.dir, 'shop.librdkafka.json'), 'utf8'))).toEqual({
     'bootstrap.servers': '127.0.0.1:9092',
     'api.version.request': 'false',
