@@ -6,6 +6,7 @@ import type { Consequence, ConsequenceKind } from '../model/plan/consequence.js'
 import { aclsBeyond, coversAcl, describeAcls, formatAcl, subtractAcls, type UndeclaredPrincipal } from '../model/queries/acls.js';
 import { isRetired } from '../model/queries/issued-certificates.js';
 import { describeQuota } from '../model/queries/quotas.js';
+import type { SecretScope } from '../model/queries/secrets.js';
 import { describeCredential, hasPassword, isPasswordPrincipal } from '../model/queries/users.js';
 import { formatList } from '../util/text.js';
 
@@ -20,6 +21,12 @@ export const withConsequences = (consequences: readonly Consequence[]): Pick<Act
 
 export const hasConsequence = ({ consequences = [] }: Action, kind: ConsequenceKind): boolean =>
   consequences.some((one) => one.kind === kind);
+
+/** The environment counts without the envFile, as in CI. But in a fresh clone, it may still have the values of another cluster. */
+export const secretReplacementConsequences = (secret: string, { envFile }: SecretScope): readonly Consequence[] =>
+  envFile?.variables === null
+    ? [consequence('replaces-secret', `${secret} will be replaced from the environment, because ${envFile.path} does not exist`)]
+    : [];
 
 export function passwordConsequences(name: string, source: string, state: SuppliedPasswordState, exists: boolean): readonly Consequence[] {
   if (state.kind !== 'differs' && state.kind !== 'unknown') return [];

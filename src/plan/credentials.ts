@@ -17,10 +17,11 @@ import {
   TOKEN_PRINCIPAL_PREFIX,
 } from '../model/queries/users.js';
 import { isRevoked } from '../model/queries/issued-certificates.js';
+import type { SecretScope } from '../model/queries/secrets.js';
 import { formatList } from '../util/text.js';
 import { isPreviousCredential, undeclaredPrincipals } from '../model/queries/acls.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import { passwordConsequences, withConsequences } from './access-consequences.js';
+import { passwordConsequences, secretReplacementConsequences, withConsequences } from './access-consequences.js';
 
 /** By user name. */
 export type SuppliedPasswords = ReadonlyMap<string, SuppliedPasswordState>;
@@ -46,7 +47,7 @@ export function planPasswords(
     const [state, origin] = [passwords.get(name), describePasswordSource(source, cluster)];
     if (state === undefined || state.kind === 'invalid') continue;
     if (security === null) {
-      if ('recorded' in state && state.recorded === 'retired') actions.push(passwordAction(host, { name, source, origin }, state, false));
+      if ('recorded' in state && state.recorded === 'retired') actions.push(passwordAction(host, { name, source }, cluster, state, false));
       continue;
     }
     const exists = hasPassword(name, security);
@@ -59,7 +60,7 @@ export function planPasswords(
       state.isLost === true ||
       !security.credentials.some((one) => one.user === name && hasOurScramSettings(one))
     )
-      actions.push(passwordAction(host, { name, source, origin }, state, exists));
+      actions.push(passwordAction(host, { name, source }, cluster, state, exists));
   }
   return { actions, notes };
 }
@@ -67,12 +68,11 @@ export function planPasswords(
 interface PasswordUser {
   readonly name: string;
   readonly source: PasswordSource;
-  /** The source, for messages. */
-  readonly origin: string;
 }
 
-function passwordAction(host: HostName, user: PasswordUser, state: SuppliedPasswordState, exists: boolean): Action {
-  const { name, source, origin } = user;
+function passwordAction(host: HostName, user: PasswordUser, cluster: SecretScope, state: SuppliedPasswordState, exists: boolean): Action {
+  const { name, source } = user;
+  const origin = describePasswordSource(source, cluster);
   const isRestored = 'isLost' in state && (state.kind === 'matches' || state.recorded === 'current');
   const effect = isRestored
     ? ' again, because a broker has lost it'
@@ -80,10 +80,15 @@ function passwordAction(host: HostName, user: PasswordUser, state: SuppliedPassw
       ? '; the previous one stops working'
       : '';
   const doubt = exists && state.kind === 'unknown' ? `; it cannot be compared with the current one (${state.reason})` : '';
+  const consequences = passwordConsequences(name, origin, state, exists);
+  const replacesFromVariable = 'variable' in source && consequences.some(({ kind }) => kind === 'removes-access');
   return {
     ...actionHead(host, KAFKA_COMPONENT, 'user-password', name),
     summary: `user ${name}: set the password from ${origin}${effect}${doubt}`,
-    ...withConsequences(passwordConsequences(name, origin, state, exists)),
+    ...withConsequences([
+      ...consequences,
+      ...(replacesFromVariable ? secretReplacementConsequences(`the password of user ${name}`, cluster) : []),
+    ]),
     user: name,
     source,
   };

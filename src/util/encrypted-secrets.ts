@@ -9,7 +9,7 @@ const FORMS: readonly (readonly [description: string, pattern: RegExp])[] = [
   ['is still encrypted with git-crypt', /^\0GITCRYPT/],
   ['is still encrypted with OpenSSL', /^Salted__|^U2FsdGVkX1[\w+/=\s]{22}|-----BEGIN CMS-----/],
   ['is still encrypted with Vault', /^vault:v\d+:[\w+/=]{32}/],
-  ['is still encrypted with dotenvx', /^encrypted:[\w+/=]{100}/],
+  ['is still encrypted with dotenvx', /^encrypted:[\w+/=]{32}/],
   ['is a SealedSecret', /^ *"?kind"?: *"?SealedSecret\b/m],
   ['is a Git LFS pointer', /^version https:\/\/git-lfs\.github\.com\/spec\//],
   ['is a git-annex pointer', /^\/annex\/objects\//],

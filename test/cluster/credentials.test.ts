@@ -111,6 +111,8 @@ describeCluster('credentials', options, ({ bed, fams, faults, kcat }) => {
     expect(declined.stdout.replaceAll(/\s+/g, ' ')).toContain(question);
     expect([declined.code, await send(config, 'librdkafka')]).toEqual([2, 'sent']);
 
+    expect((await fams.fail(2, 'QUESTION_UNANSWERED', 'provision')).what).toContain('with a value from the environment');
+
     await writeFile(beside('shop.env'), 'SHOP_PASSWORD=the-next-password');
     expect(await provision()).toEqual(['user-password']);
     expect(await readFile(await configFor('shop', 'librdkafka'), 'utf8')).toContain('"the-next-password"');

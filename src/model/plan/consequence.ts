@@ -8,6 +8,7 @@ import { summarizeSimilarNotes } from './similar-notes.js';
  * `opens-access`: clients need no credential.
  * `weakens-durability`: nothing is lost now, but records are less protected.
  * `reverts-application`: a stale checkout removes an application, or replaces its code or settings.
+ * `replaces-secret`: a deployed secret gets a value from the environment, although the inventory names an envFile.
  * `splits-keys`: a compacted topic gets more partitions.
  */
 export type ConsequenceKind =
@@ -18,6 +19,7 @@ export type ConsequenceKind =
   | 'affects-clients'
   | 'weakens-durability'
   | 'reverts-application'
+  | 'replaces-secret'
   | 'splits-keys';
 
 export interface Consequence {

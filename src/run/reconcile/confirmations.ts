@@ -78,6 +78,7 @@ const QUESTIONS: Readonly<Partial<Record<PlanWarning['kind'], string>>> = {
   'restores-access': 'brings back retired access',
   'splits-keys': 'leaves old values in a compacted topic for good',
   'removes-access': 'takes away access that another inventory has granted',
+  'replaces-secret': 'replaces a secret with a value from the environment',
   'reverts-application': 'may undo a newer deployment of an application',
 };
 

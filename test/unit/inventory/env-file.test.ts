@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { codeFilesOf } from '../../../src/features/applications/live/software/code-files.js';
 import { envFileVariablesOf, withEnvFileVariables } from '../../../src/features/monitor/live/variables.js';
 import { clientConfigFiles } from '../../../src/flows/client-config/formats.js';
+import { recordDecoderFor } from '../../../src/flows/topics/tail/schema-registry.js';
 import { parseEnvFile } from '../../../src/inventory/env-file.js';
 import { readSuppliedPassword } from '../../../src/kafka/live.js';
 import { envFileNotes, ignoredVariableWarnings, secretValuesOf } from '../../../src/run/secrets.js';
@@ -38,6 +39,7 @@ describe('syntax', () => {
     ['B=“hunter2”', 'unclosed or typographic quote in B'],
     ['B=ENC[AES256_GCM,data:hunter2,iv:AA==,tag:AA==,type:str]', 'a value for B that is still encrypted with SOPS'],
     ['B="op://shop/hunter2/password"', 'a value for B that is a 1Password reference'],
+    [`B="encrypted:${'hunter2+'.repeat(8)}"`, 'a value for B that is still encrypted with dotenvx'],
     ['B: hunter2', 'no assignment'],
     ['hunter2', 'no assignment'],
   ])('refuses %s, without quoting it', async (line, problem) => {
@@ -74,6 +76,8 @@ it("explains why the schema registry's exported password does not count", async 
   const registry = 'schemaRegistry: { url: "https://127.0.0.1", user: a, passwordEnv: REGISTRY }';
   const cluster = await projectWith({ 'top.yaml': TOP + registry, 'a.env': '' }).load();
   expect(ignoredVariableWarnings(cluster, { REGISTRY: 'stale' })).toEqual([expect.stringContaining('a.env lacks REGISTRY.')]);
+  const options = { env: { REGISTRY: 'stale' }, signal: new AbortController().signal };
+  await expect(recordDecoderFor(cluster, options, () => undefined)).rejects.toThrow(/REGISTRY is not set in \S*a\.env/);
 });
 
 it('uses the environment without the file, and says so', async () => {

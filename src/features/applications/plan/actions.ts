@@ -1,7 +1,7 @@
 // The actions on applications, and their entries in the history.
 import { simpleChange, type ClusterChange } from '../../../model/history.js';
 import type { ActionOfKind } from '../../../model/plan/action.js';
-import { GUARDED, HARMLESS, type EffectsByKind } from '../../../model/plan/effect.js';
+import { DECLARED_BY_PLANNER, GUARDED, HARMLESS, type EffectsByKind } from '../../../model/plan/effect.js';
 import { applicationNameOf } from '../../../model/queries/applications.js';
 
 interface ApplicationActionFields {
@@ -76,7 +76,7 @@ export const APPLICATION_CHANGES: { readonly [K in ApplicationActionKind]: (acti
 
 /** Only a reset deletes a checkpoint. */
 export const APPLICATION_EFFECTS: Pick<EffectsByKind, ApplicationActionKind> = {
-  'application-secrets': HARMLESS,
+  'application-secrets': DECLARED_BY_PLANNER,
   'application-assign': HARMLESS,
   'application-uninstall': HARMLESS,
   'application-instances': HARMLESS,

@@ -18,6 +18,8 @@ export interface SecretFile {
   readonly source: { readonly variable: string } | { readonly path: string } | { readonly host: HostName } | null;
   /** The workers that lack the file, or have other content in it. */
   readonly missingOn: readonly HostName[];
+  /** Whether the connector has another value now. */
+  readonly isReplacement?: boolean;
 }
 
 export const secretFilesOf = (connector: string, workers: FilesByWorker): readonly string[] =>
@@ -64,7 +66,7 @@ export function planSecretFiles(
     const next = `${prefix}${Math.max(0, ...versions.map(versionOf)) + 1}${extension}`;
     if (wanted !== undefined) {
       const file = candidates.find((one) => hashesOf(one).includes(wanted)) ?? next;
-      return { key, file, source, missingOn: hostsWhere((hash) => hash !== wanted, file) };
+      return { key, file, source, missingOn: hostsWhere((hash) => hash !== wanted, file), isReplacement: (versions[0] ?? file) !== file };
     }
     // An older or newer file is no substitute for the one in use, which may be on a worker that is down.
     const [file = next] = candidates;

@@ -3,7 +3,7 @@ import type { HostName } from '../../../model/cluster.js';
 import { simpleChange, type ClusterChange } from '../../../model/history.js';
 import type { ActionOfKind } from '../../../model/plan/action.js';
 import type { ConnectorConfig, ConnectorTargetState } from '../model/settings.js';
-import { GUARDED, HARMLESS, type EffectsByKind } from '../../../model/plan/effect.js';
+import { DECLARED_BY_PLANNER, GUARDED, HARMLESS, type EffectsByKind } from '../../../model/plan/effect.js';
 
 interface ConnectorActionFields {
   /** Writes a file to the worker's secrets. The plan has only the source of its content: a variable, a local file or another worker. */
@@ -40,7 +40,7 @@ export const CONNECTOR_CHANGES: { readonly [K in keyof ConnectorActionFields]: (
 
 /** Offsets outlast every one of these, so no record is lost or skipped. */
 export const CONNECTOR_EFFECTS: Pick<EffectsByKind, keyof ConnectorActionFields> = {
-  'connector-secret': HARMLESS,
+  'connector-secret': DECLARED_BY_PLANNER,
   connector: HARMLESS,
   'connector-halt': HARMLESS,
   'connector-files-remove': HARMLESS,

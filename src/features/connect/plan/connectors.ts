@@ -1,5 +1,6 @@
 // Compares the connectors in the inventory with those on the workers.
 import { AppError } from '../../../errors/app-error.js';
+import { secretReplacementConsequences, withConsequences } from '../../../plan/access-consequences.js';
 import { describeEncryptedSecret } from '../../../util/encrypted-secrets.js';
 import { formatList } from '../../../util/text.js';
 import type { Cluster, HostName } from '../../../model/cluster.js';
@@ -71,7 +72,7 @@ export function planConnectors(inputs: ConnectorPlanInputs): ConnectorPlan {
     secrets: {
       id: 'connector-secrets',
       title: 'Write the secrets of the connectors',
-      actions: declared.flatMap(({ connector, secrets }) => secrets.flatMap((secret) => secretActions(connector, secret))),
+      actions: declared.flatMap(({ connector, secrets }) => secrets.flatMap((secret) => secretActions(connector, secret, cluster))),
       width: 'all',
       after: [],
     },
@@ -99,12 +100,19 @@ export function planConnectors(inputs: ConnectorPlanInputs): ConnectorPlan {
   };
 }
 
-const secretActions = ({ name }: Connector, { key, file, source, missingOn }: SecretFile): readonly Action[] =>
+const secretActions = (
+  { name }: Connector,
+  { key, file, source, missingOn, isReplacement }: SecretFile,
+  cluster: Cluster,
+): readonly Action[] =>
   source === null
     ? []
     : missingOn.map((host) => ({
         ...actionHead(host, CONNECT, 'connector-secret', file),
         summary: `connector ${name}: ${'host' in source ? `copy the secret ${key} from ${source.host}` : `write the secret ${key} from ${'path' in source ? source.path : source.variable}`}`,
+        ...(isReplacement === true &&
+          'variable' in source &&
+          withConsequences(secretReplacementConsequences(`the secret ${key} of connector ${name}`, cluster))),
         file,
         source,
       }));
