@@ -29,7 +29,7 @@ import { kafkaSectionOf } from './text/accessors.js';
 import { singleFile } from './include/files.js';
 import { mergeFiles } from './include/merge.js';
 import type { InventorySource } from './include/source.js';
-import { FEATURE_RULES } from '../registry/inventory.js';
+import { FEATURES } from '../registry/inventory.js';
 import { isObject } from '../util/json.js';
 import { pluralize } from '../util/text.js';
 
@@ -119,7 +119,7 @@ function validate(
   checkClientListeners(context);
   checkUrlsHaveChecksum(context);
   checkJavaSettings(context);
-  for (const check of FEATURE_RULES) check(context);
+  for (const feature of FEATURES) feature.check?.(context);
   if (options.limits) checkThresholdNames(context, options.limits);
   return cluster;
 }

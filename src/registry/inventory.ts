@@ -21,5 +21,3 @@ export const FEATURE_KEYS = {
 export const FEATURE_SECTION_KEYS = { connect: CONNECT_FIELDS, spark: { storage: storageSchema.optional() } };
 
 export const needsSparkCluster = (inventory: object): boolean => FEATURES.some((feature) => feature.needsSparkCluster?.(inventory));
-
-export const FEATURE_RULES = FEATURES.flatMap(({ check }) => check ?? []);
