@@ -144,7 +144,9 @@ describeGenerations('a service with two instances', optionsFor, ({ bed, fams, fa
     await launch('api');
     await fams.writeInventory({ applications: [api] });
     await fams.run('launch', 'api', '--yes');
-    expect((await fams.exitWith(3, 'verify', '--fast')).stdout).toMatch(/api cannot be reached from other hosts[^]*localhost only/);
+    const { impact, checks } = (await fams.exitWith(3, 'verify', '--fast')).result;
+    expect(impact.headline).toContain('application api cannot be reached from other hosts');
+    expect(checks.find(({ id }) => id === 'application.reach')?.message).toContain('localhost only');
     write('v6', 'import errno');
     await launch('api');
     expect(await versions()).toEqual(['v6', 'v6']);
