@@ -1,6 +1,7 @@
 // confluent-kafka, kafkajs and Spring Boot as applications on a host without Spark. kcat judges what they have copied.
 import { expect, it } from 'vitest';
 import {
+  buildOldProducer,
   buildSpringConsumer,
   MAILER,
   PROGRAMS_INVENTORY,
@@ -61,6 +62,28 @@ describeCluster(
       const { what, todo } = await fams.fail(1, 'SERVICE_FAILED', 'launch');
       expect([what, ...todo].join()).toMatch(/without TLS.*FAMS_OPS_KAFKA_CONFIG/s);
       expect(await problemsOf('application.access')).toEqual(['no-tls']);
+    });
+
+    it('an old client is named, and works after the printed fix', async () => {
+      await writePythonConsumer(fams);
+      const old = '"api.version.request": False, "broker.version.fallback": "0.9.0"';
+      writeBesideInventory(fams, MAILER.file, PYTHON_CONSUMER.replace('name = ', `kafka.update({${old}})\nname = `));
+      fams.env = { MAIL_PASSWORD: 'hunter-42' };
+      await declare(mailer);
+      const { what, todo } = await fams.fail(1, 'SERVICE_FAILED', 'launch');
+      expect([what, ...todo].join()).toMatch(/no longer supports.*2\.1 or later/s);
+      writeBesideInventory(fams, MAILER.file, PYTHON_CONSUMER);
+      await fams.succeed('launch');
+      await expectCopies(['mailer']);
+    });
+
+    it('an old client in Java gets its key in the properties', async () => {
+      await buildOldProducer(fams);
+      await declare(mailer, { name: 'old', type: 'java', file: 'old.jar', memory: '64m', user: 'etl' });
+      await fams.succeed('launch', 'old');
+      await expect.poll(() => kcat.consume('copies'), POLL).toContain('inline true');
+      await declare(mailer);
+      await fams.succeed('launch', 'old', '--yes');
     });
 
     it('Python and Node.js run without Spark, each with at most 100 MB of supervision', async () => {

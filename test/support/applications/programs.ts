@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import type { Fams } from '../bed/fams.js';
 import type { TestInventory } from '../bed/inventory.js';
+import { KAFKA_4_SOFTWARE, softwareJars } from '../clients/kafka-jars.js';
 import { writeBesideInventory } from './totals.js';
 
 const BUILD_MS = 600_000;
@@ -129,4 +130,25 @@ export async function buildSpringConsumer(fams: Fams): Promise<void> {
   writeBesideInventory(fams, 'billing/src/main/resources/application.properties', SPRING_PROPERTIES);
   const options = { cwd: join(dirname(fams.inventory), 'billing'), env: { MAVEN_OPTS: '-XX:TieredStopAtLevel=1' }, timeout: BUILD_MS };
   await execa('mvn', ['-q', '-B', '-Dmaven.test.skip', 'package'], options);
+}
+
+const OLD_PRODUCER = `public class Old {
+  public static void main(String[] args) throws Exception {
+    var config = new java.util.Properties();
+    config.load(new java.io.FileReader(System.getenv("FAMS_OPS_KAFKA_PROPERTIES")));
+    var text = new org.apache.kafka.common.serialization.StringSerializer();
+    try (var producer = new org.apache.kafka.clients.producer.KafkaProducer<String, String>(config, text, text)) {
+      producer.send(new org.apache.kafka.clients.producer.ProducerRecord<>("copies", "inline " + config.containsKey("ssl.keystore.key"))).get();
+    }
+  }
+}
+`;
+
+/** An empty nested jar makes it look like a Spring Boot jar with kafka-clients 3.1. It runs with the cluster's client. */
+export async function buildOldProducer(fams: Fams): Promise<void> {
+  writeBesideInventory(fams, 'old/Old.java', OLD_PRODUCER);
+  writeBesideInventory(fams, 'old/lib/kafka-clients-3.1.2.jar', '');
+  const options = { cwd: join(dirname(fams.inventory), 'old'), timeout: BUILD_MS };
+  await execa('javac', ['--release', '17', '-cp', `${await softwareJars(KAFKA_4_SOFTWARE)}/*`, 'Old.java'], options);
+  await execa('jar', ['cfe', '../old.jar', 'Old', 'Old.class', 'lib'], options);
 }
