@@ -4,6 +4,7 @@ import { setMaxListeners } from 'node:events';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { topicAlterExecutor, topicCreateExecutor } from '../../src/apply/executors/topics.js';
 import type { ClusterActionContext } from '../../src/apply/executors/executor.js';
+import { readAssignedAddresses, writeAssignedAddress } from '../../src/features/applications/live/assignments.js';
 import { isCheckForKafkaVersion } from '../../src/kafka/generations.js';
 import { consoleRoundTrip, createAdmin } from '../../src/kafka/live/generations.js';
 import { readGroupsWithOffsets } from '../../src/kafka/live/consumer-groups.js';
@@ -107,6 +108,11 @@ describe('a cluster that has just started', () => {
   it('passes both readiness gates', async () => {
     expect(await waitForGate(zookeeperRuntime.ready(bed.resolved, HOSTS))).toMatch(/leader/);
     expect(await waitForGate(componentRuntimes.kafka.ready(bed.resolved, HOSTS))).toContain('brokers 0, 1, 2 registered and responding');
+  });
+
+  it('takes the first assignments of two hosts at once', async () => {
+    await Promise.all(HOSTS.map((host) => writeAssignedAddress(`on-${host}`, host, bed.resolved, bed.live)));
+    expect([...(await readAssignedAddresses(bed.resolved, bed.live)).values()].toSorted()).toEqual(HOSTS);
   });
 
   it('has a ZooKeeper leader and a controller', async () => {

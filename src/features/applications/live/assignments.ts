@@ -18,8 +18,7 @@ export const readAssignedAddresses = (resolved: ResolvedCluster, live: LiveClust
     return new Map(await Promise.all(((await client.getChildren(parent)) ?? []).map(entryOf)));
   });
 
-/** @param address null deletes the znode */
-export const writeAssignedAddress = (name: string, address: string | null, resolved: ResolvedCluster, live: LiveCluster): Promise<void> =>
+const write = (name: string, address: string | null, resolved: ResolvedCluster, live: LiveCluster): Promise<void> =>
   connected(resolved, live, async (client) => {
     const path = `${assignmentsZnodeOf(resolved.cluster)}/${name}`;
     const existing = await client.exists(path);
@@ -30,14 +29,19 @@ export const writeAssignedAddress = (name: string, address: string | null, resol
     return client.create(path, Buffer.from(address), 'persistent');
   });
 
-/** The hosts of a stage proceed in parallel, and each changes the same znode. The cluster lock keeps other writers away. */
 let lastChange: Promise<unknown> = Promise.resolve();
 
-export function changeAssignedAddresses(...request: Parameters<typeof applyChange>): Promise<void> {
-  const change = lastChange.then(() => applyChange(...request));
+/** The hosts of a stage proceed in parallel, and share a znode or its parents. The cluster lock keeps other writers away. */
+function inTurn(work: () => Promise<void>): Promise<void> {
+  const change = lastChange.then(work);
   lastChange = change.catch(() => undefined);
   return change;
 }
+
+/** A null address deletes the znode. */
+export const writeAssignedAddress = (...request: Parameters<typeof write>): Promise<void> => inTurn(() => write(...request));
+
+export const changeAssignedAddresses = (...request: Parameters<typeof applyChange>): Promise<void> => inTurn(() => applyChange(...request));
 
 async function applyChange(
   name: string,
@@ -47,5 +51,5 @@ async function applyChange(
 ): Promise<void> {
   const current = (await readAssignedAddresses(resolved, live)).get(name)?.split(',') ?? [];
   const addresses = new Set([...current, added ?? ''].filter((address) => address !== '' && !removed.includes(address)));
-  await writeAssignedAddress(name, [...addresses].join(), resolved, live);
+  await write(name, [...addresses].join(), resolved, live);
 }
