@@ -20,6 +20,7 @@ final class Processes {
   private static final Pattern PROPORTIONAL = Pattern.compile("^Pss_(?:Anon|Shmem):\\s*(\\d+)", Pattern.MULTILINE);
   private static final Pattern PROPORTIONAL_WITH_FILES = Pattern.compile("^Pss:\\s*(\\d+)", Pattern.MULTILINE);
   private static final Pattern WRITTEN = Pattern.compile("^write_bytes:\\s*(\\d+)", Pattern.MULTILINE);
+  private static final Pattern WRITTEN_ANYWHERE = Pattern.compile("^wchar:\\s*(\\d+)", Pattern.MULTILINE);
   private static final Path SELF = Paths.get("/proc/self");
 
   private final int ownPid;
@@ -88,10 +89,10 @@ final class Processes {
     return sum(status.contains("RssAnon") ? RESIDENT : RESIDENT_WITH_FILES, status);
   }
 
-  /** To any disk, since their start. */
-  long writtenBytes() {
+  /** To any disk, since their start. @param isBlockDevice false also counts pipes and sockets, because Linux has no other figure then */
+  long writtenBytes(boolean isBlockDevice) {
     long bytes = 0;
-    for (Path process : list()) bytes += sum(WRITTEN, read(process, "io"));
+    for (Path process : list()) bytes += sum(isBlockDevice ? WRITTEN : WRITTEN_ANYWHERE, read(process, "io"));
     return bytes;
   }
 

@@ -102,10 +102,12 @@ final class Resources {
   private final class KafkaDisk implements DiskGuard.Disk {
     private final List<Path> directories;
     private final File root;
+    private boolean isBlockDevice = true;
 
     KafkaDisk(List<Path> directories) {
       this.directories = directories;
       root = directories.get(0).toFile();
+      Threads.quietly(() -> isBlockDevice = !Files.getFileStore(root.toPath()).type().matches("zfs|tmpfs|overlay"));
     }
 
     @Override
@@ -134,7 +136,7 @@ final class Resources {
 
     @Override
     public long writtenBytes() {
-      return processes.writtenBytes();
+      return processes.writtenBytes(isBlockDevice);
     }
   }
 
