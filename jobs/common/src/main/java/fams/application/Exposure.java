@@ -18,8 +18,8 @@ final class Exposure {
   /** @param isLocal whether the inventory says that clients come through localhost */
   Exposure(Path record, boolean isNewVersion, boolean isLocal) throws IOException {
     this.record = record;
-    if (isLocal || !isNewVersion) Files.deleteIfExists(record);
-    isRequired = Files.exists(record);
+    if (isLocal) Files.deleteIfExists(record);
+    isRequired = isNewVersion && Files.exists(record);
     isConfirmed = isLocal;
   }
 
@@ -28,6 +28,7 @@ final class Exposure {
     if (isConfirmed) return null;
     isConfirmed = probe.isListeningOnHostAddress();
     if (isConfirmed) Threads.quietly(() -> LocalFiles.replace(record, "", false));
+    else if (!isRequired) Threads.quietly(() -> Files.deleteIfExists(record));
     if (isConfirmed || !isRequired) return null;
     if (lackingSinceMs < 0) lackingSinceMs = ms;
     return "it listens on port " + probe.port() + " of localhost only, unlike its previous version, so other hosts cannot reach it. Have it listen on 0.0.0.0, or set ready.host to localhost";

@@ -39,6 +39,7 @@ public class ReadinessTest {
       ReadinessProbe hidden = new ReadinessProbe(server.getLocalPort(), "", "127.0.0.2");
       assertNull(new Exposure(record, true, false).problem(hidden, 0));
       assertNull(new Exposure(record, true, false).problem(exposed, 0));
+      assertFalse("a start that crashes", new Exposure(record, false, false).hasFailed(9000));
       Exposure update = new Exposure(record, true, false);
       assertTrue(update.problem(hidden, 1000).contains("localhost only"));
       assertFalse(update.hasFailed(5999));
