@@ -1,5 +1,6 @@
-# application-before.sh BASE COMPONENT DIGEST [start]: prints `running`, `done` if `before` has succeeded for that version, or `ended STATUS`
-# and its output. With `start`, it first starts the command unless it is running or done. The command outlives a lost connection.
+# application-before.sh BASE COMPONENT DIGEST [start]: prints `running` and the pid whose end stops the command, `done` if `before` has
+# succeeded for that version, or `ended STATUS` and its output. With `start`, it first starts the command unless it is running or done. The
+# command outlives a lost connection.
 # requires: nothing
 base=$1 component=$2 digest=$3
 run=$base/run/$component
@@ -19,6 +20,7 @@ if [ "${4:-}" = start ] && ! lives "$run.before-pid" && ! is_done; then
 fi
 if lives "$run.before-pid"; then
   echo running
+  cat "$run.before-timer" 2>/dev/null || :
 elif is_done; then
   echo 'done'
 else

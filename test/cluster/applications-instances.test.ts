@@ -98,6 +98,22 @@ describeGenerations('a service with two instances', optionsFor, ({ bed, fams, fa
     expect(await versions()).toEqual(['v2', 'v2']);
   });
 
+  it('names the command that stops the hung before of a killed launch', async () => {
+    write('v3b', '', 'sleep 900');
+    await fams.killAt(/waiting for "before"/, 'launch', 'api', '--yes');
+    write('v3c', '', 'echo corrected; exit 7');
+    const child = fams.spawn('launch', 'api', '--yes');
+    let output = '';
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (output += chunk.toString()));
+    const remedy = (): readonly string[] =>
+      /interrupted launch is running; "fams-ops exec --limit (\S+) -- kill (\d+)"/.exec(output)?.slice(1) ?? [];
+    await expect.poll(remedy, POLL).toHaveLength(2);
+    const [host = '', pid = ''] = remedy();
+    await fams.succeed('exec', '--limit', host, '--', 'kill', pid);
+    await expect.poll(() => child.exitCode, POLL).toBe(1);
+    expect(output).toContain('corrected');
+  });
+
   it('ends with the previous version on both hosts if the second one fails', async () => {
     await faults.run(3, ['touch', '/tmp/odd']);
     write('v4', 'assert not os.path.exists("/tmp/odd"), "odd host"');
@@ -244,6 +260,11 @@ describeGenerations('a service with two instances', optionsFor, ({ bed, fams, fa
     await fams.writeInventory({ applications: [...onlyOnHost3, hog] });
     expect((await fams.fail(1, 'SERVICE_FAILED', 'launch', '--yes')).what).toContain('"memory" allows 64 MiB');
     writeBesideInventory(fams, 'hog.sh', '#!/bin/sh\nwhile :; do head -c 10000000 /dev/zero >>big; sleep 0.1; done\n');
+    await fams.run('launch', 'hog', '--yes');
+    await expect.poll(async () => (await fams.run('verify', '--fast')).stdout, POLL).toContain('it has filled the disk');
+    await faults.run(1, ['rm', `${BASE}/spark/applications/hog/big`]);
+    const uploads = 'for i in $(seq 9999); do head -c 2000000 /dev/zero >/tmp/upload$i; sleep 0.05; done';
+    writeBesideInventory(fams, 'hog.sh', `#!/bin/sh\n${uploads}\n`);
     await fams.run('launch', 'hog', '--yes');
     await expect.poll(async () => (await fams.run('verify', '--fast')).stdout, POLL).toContain('it has filled the disk');
     await kcatOn(1).produce('orders', ['still writable']);

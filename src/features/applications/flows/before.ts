@@ -22,18 +22,20 @@ export async function runBefore(
     return requireScriptSuccess(session, outcome, `run "before" of ${name}`).stdout.trimEnd().split('\n');
   };
   let answer = await ask();
-  const awaitEnd = async (): Promise<void> => {
+  const awaitEnd = async (subject: string): Promise<void> => {
     if (answer[0] !== 'running') return;
     const poll = async (): Promise<GatePollResult> => {
       answer = await ask();
-      return answer[0] === 'running' ? { done: false, detail: 'it is running' } : { done: true, detail: 'it has ended' };
+      const [state, timer] = answer;
+      const howToStop = timer === undefined ? '' : `; "fams-ops exec --limit ${host} -- kill ${timer}" stops it`;
+      return state === 'running' ? { done: false, detail: `${subject} is running${howToStop}` } : { done: true, detail: 'it has ended' };
     };
     await waitUntil({ ...cluster, waitsFor: `"before" of ${name} on ${host}`, deadlineMs: BEFORE_LIMIT_MS + REQUEST_MS, todo: [], poll });
   };
   // The command of a killed run goes on, and may belong to another version.
-  await awaitEnd();
+  await awaitEnd('that of an interrupted launch');
   answer = await ask('start');
-  await awaitEnd();
+  await awaitEnd('it');
   const [state = '', ...output] = answer;
   if (state === 'done') return { result: 'changed' };
   const problem = `"before" of application ${name} has failed with exit status ${state.replace('ended ', '')}, so nothing was deployed.`;
