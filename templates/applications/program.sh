@@ -4,7 +4,7 @@
 #                                     the launcher has died
 # program.sh sweep RUN SECONDS        gives an earlier `run` that time to end, then kills what is left of it
 # RUN.program names the process of `run`. The program's processes are those in its session, and those that have inherited its
-# variable or its output pipe.
+# variable or its output pipe. RUN.leftover says that some were left when it last exited with 0.
 run=$2
 # shellcheck source=templates/service/process.sh
 . "${0%/*}/process.sh"
@@ -65,6 +65,7 @@ case $1 in
     ;;
   lead)
     claim "$run.program" || { echo "cannot write $run.program, or the previous program is still running" && exit 1; }
+    rm -f "$run.leftover"
     process self
     session=$pid token=$pid-$start-$boot grace=$4 is_stopping=''
     trap 'is_stopping=yes' TERM
@@ -80,6 +81,7 @@ case $1 in
     status=$?
     [ -z "$is_stopping" ] || status=143
     if [ "$status" = 0 ] && has_leftover "$reader"; then
+      true >"$run.leftover"
       echo "fams-ops: the program has exited, so its other processes are stopped. If it is a daemon, run it in the foreground"
     fi
     ! signal_all TERM || await "$grace" signal_all 0 || echo "fams-ops: killing the program, which has not ended $grace s after SIGTERM"

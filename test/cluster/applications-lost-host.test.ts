@@ -79,7 +79,7 @@ describeGenerations('programs on a lost host', options, ({ bed, fams, kcat, faul
 
   it('are reported while they are suspended, or cut off from Kafka', async () => {
     await forEachProgram('kill -STOP ${p#/proc/}');
-    await expect.poll(states, { timeout: 60_000 }).toEqual(['billing warn running', 'mailer warn running']);
+    await expect.poll(states, { timeout: 60_000 }).toEqual(['billing warn suspended', 'mailer warn suspended']);
     await forEachProgram('kill -CONT ${p#/proc/}');
     await bed.part(1, 2);
     const { impact } = (await fams.exitWith(1, 'verify', '--fast').finally(() => bed.join(1, 2))).result;
@@ -108,9 +108,21 @@ describeGenerations('programs on a lost host', options, ({ bed, fams, kcat, faul
     await fams.succeed('launch', '--yes');
     const missing = async (): Promise<readonly string[]> => (await fams.run('backup', join(bed.home, 'home'))).result.missing;
     await expect.poll(missing, { timeout: 60_000 }).toEqual([expect.stringContaining('are not saved: /home/fams/state.txt.')]);
+    await fams.succeed('stop', 'billing');
+    await faults.run(2, ['mv', '/home/fams/state.txt', dirname(STATE)]);
     writeBesideInventory(fams, 'billing.sh', counter('$FAMS_OPS_CHECKPOINT'));
     await fams.succeed('launch', '--yes');
     await fams.succeed('backup', join(bed.home, 'home'));
+  });
+
+  it('are not called finished if their start script leaves a worker behind', async () => {
+    writeBesideInventory(fams, 'daemon.sh', '#!/bin/sh\nnohup sleep 900 &\n');
+    await fams.writeInventory({ applications: [...NAMES, 'daemon'].map(program) });
+    expect((await fams.exitWith(3, 'launch', 'daemon')).stdout).toContain('Run it in the foreground');
+    writeBesideInventory(fams, 'daemon.sh', '#!/bin/sh\nsleep 1 &\nwait\n');
+    await fams.succeed('launch', 'daemon');
+    await fams.writeInventory();
+    await fams.succeed('launch', '--yes');
   });
 
   it('make a backup partial if they keep a database elsewhere, and need a confirmation for a new name', async () => {

@@ -50,6 +50,10 @@ it.each<[RegExp, Parameters<typeof problems>]>([
       { state: 'waiting', schedule: { ...schedule(-60), failure: 'KeyError' } },
     ],
   ],
+  [
+    /^warn: .* background processes/,
+    [{ state: 'stopped', pid: null, stoppedOnPurpose: true, isFinished: true }, { hasLeftProcesses: true }],
+  ],
   [/^crit: is not running/, [{ state: 'stopped', pid: null }, {}]],
   [/^warn: no query uses the state in .*old/, [{}, { unusedCheckpoint: '/checkpoints/totals/old/' }]],
   [/^warn: query has its checkpoint in \/tmp\/x, a temporary directory/, [{}, {}, { checkpoint: '/tmp/x' }]],

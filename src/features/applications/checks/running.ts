@@ -22,7 +22,7 @@ import { ageByHostClockMs } from '../../streaming/index.js';
 import { formatSecondsOrMinutes } from '../../../model/queries/transactions.js';
 import { formatList, pluralize } from '../../../util/text.js';
 import { deletedRecordsRemedy, failingBatchRemedy, holdRemedy } from '../model/remedies.js';
-import type { ApplicationState, QueryState } from '../model/state.js';
+import { parseApplicationState, textOnHost, type ApplicationState, type QueryState } from '../model/state.js';
 import { deployedApplicationsOf, stampOn, type DeployedApplication } from '../plan/deployed.js';
 import { impactOfState } from './impact.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
@@ -102,10 +102,7 @@ export function crashLoopOf(deployed: DeployedApplication, { thresholds }: Clust
 function judgeService(one: Observed, limits: typeof STATE_LIMITS): Finding | null {
   const { application, placed, host, service, target, activeElsewhere, state } = one;
   const { component } = placed.instance;
-  if (service.isFinished === true)
-    return mayFinish(application)
-      ? ok(target, 'finished', 'has finished with exit code 0')
-      : warn(target, 'finished', 'has finished, and does not run again', remedy`Run ${ops.launch}.`);
+  if (service.isFinished === true) return judgeFinished(one);
   if (isElsewhere(one) && state?.state !== 'running') {
     const fix = remedy`To keep it there, set its host in the inventory. Either way, run ${ops.launch}.`;
     return warn(target, 'elsewhere', `runs on ${formatList(activeElsewhere)} instead`, fix);
@@ -131,6 +128,14 @@ function judgeService(one: Observed, limits: typeof STATE_LIMITS): Finding | nul
   if (isLooping || service.state === 'failed' || service.isRetrying === true)
     return crit(target, 'crashing', `keeps crashing (${pluralize(service.restarts, 'restart')}): ${cause}`, fix);
   return service.state === 'running' ? null : warn(target, 'starting', `is not running yet: ${cause}`, fix);
+}
+
+function judgeFinished({ application, host, paths, target }: Observed): Finding {
+  if (!mayFinish(application)) return warn(target, 'finished', 'has finished, and does not run again', remedy`Run ${ops.launch}.`);
+  if (parseApplicationState(textOnHost(host, paths.state) ?? '')?.hasLeftProcesses !== true)
+    return ok(target, 'finished', 'has finished with exit code 0');
+  const fix = remedy`Run it in the foreground, or have it wait for them or end them. Then run ${conditional(ops.launch)}.`;
+  return warn(target, 'finished', 'has exited with 0 while its background processes were running, so they were stopped', fix);
 }
 
 /** An application that commits batches between its crashes works, however badly; host.service reports the crashes. */
@@ -181,7 +186,7 @@ function judgeProcess(
     );
   return state.reason === undefined
     ? ok(target, 'running', 'is running')
-    : warn(target, 'running', `is running, but ${state.reason}`, logs);
+    : warn(target, state.cause === undefined ? 'suspended' : 'running', `is running, but ${state.reason}`, logs);
 }
 
 const UNUSED_CHECKPOINT_REMEDY = remedy`If a query should, correct its checkpointLocation and run ${conditional(ops.launch)}. Otherwise delete the files of that query, unless another application has taken them over.`;

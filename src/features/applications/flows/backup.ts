@@ -64,7 +64,7 @@ function withWrittenFiles(
         ([where, names]) =>
           names === undefined
             ? []
-            : `The files that application ${application} has written ${where} on ${host.name} are not saved: ${names}. Have it write them to FAMS_OPS_CHECKPOINT, or set "state: cache".`,
+            : `The files that application ${application} has written ${where} on ${host.name} are not saved: ${names}. Move them to FAMS_OPS_CHECKPOINT and have it write there, or set "state: cache".`,
       );
     const names = [written?.work, written?.code].flatMap((one) => one ?? []).join(', ');
     return names === ''

@@ -59,6 +59,8 @@ const stateSchema = z.object({
   reason: z.string().exactOptional(),
   /** For how long the probe of `ready` has been failing, for `reason`. */
   unreadyMs: z.number().exactOptional(),
+  /** Whether the program has exited with 0 while others of its processes were running, which were then stopped. */
+  hasLeftProcesses: z.boolean().exactOptional(),
   resources: resourcesSchema.exactOptional(),
   webUrl: z.string().exactOptional(),
   /** A directory with the state of an earlier query, which no query of this process has. */

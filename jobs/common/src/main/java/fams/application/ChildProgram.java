@@ -184,6 +184,7 @@ final class ChildProgram implements Workload {
 
   @Override
   public void describe(Json state) {
+    if (Files.exists(settings.runFile("leftover"))) state.raw("hasLeftProcesses", "true");
     String problem = probe == null || !isRunning() ? null : readiness.problem();
     if (problem != null) {
       state.put("reason", problem).put("unreadyMs", Launcher.workingMs() - readiness.sinceMs());

@@ -100,7 +100,7 @@ final class Clearance {
   private boolean hasState() throws IOException {
     if (isCache()) return false;
     if (settings.usesSpark()) return checkpoint.hasContent();
-    return launcher.fileElsewhere.path() != null || hasFiles();
+    return hasFiles();
   }
 
   private boolean guardsFiles() {
@@ -108,7 +108,7 @@ final class Clearance {
   }
 
   private boolean hasFiles() throws IOException {
-    return StateMarker.hasStateIn(Paths.get(checkpoint.location()), true) || StateMarker.hasStateIn(Paths.get(settings.get("workingDirectory")), false);
+    return launcher.fileElsewhere.path() != null || StateMarker.hasStateIn(Paths.get(checkpoint.location()), true) || StateMarker.hasStateIn(Paths.get(settings.get("workingDirectory")), false);
   }
 
   /** What a scheduled program leaves in its working directory is often output that somebody collects between two runs. */

@@ -15,17 +15,15 @@ final class FileElsewhere {
   /** In version.properties and version.sh: an absolute path that is a whole argument or variable, or follows an option. */
   private static final Pattern PATH = Pattern.compile("^(?:arg\\.\\d+|command\\.[1-9]\\d*|export (?!PATH|PYTHONPATH)\\w+)=(?:-[^=\\n]*=|')?(/[^'\\s]+)'?$", Pattern.MULTILINE);
 
-  /** The version and the file. It outlasts the launcher, because each run of a scheduled program has a new one. */
+  /** Has the file's path. It outlasts the launcher, because each run of a scheduled program has a new one. */
   private final Path record;
-  private final String version;
   private final Processes processes;
   private final List<Path> known = new ArrayList<>();
   private final NamedFiles named;
   private volatile String found;
 
-  FileElsewhere(LaunchSettings settings, String version, Processes processes, Path home) throws IOException {
+  FileElsewhere(LaunchSettings settings, Processes processes, Path home) throws IOException {
     record = settings.runFile("elsewhere");
-    this.version = version;
     this.processes = processes;
     // The parent of the run directory is the cluster's, with the code, the logs and the working directory.
     known.addAll(Arrays.asList(record.getParent().getParent(), Paths.get(settings.get("checkpoint")), Paths.get(settings.get("workingDirectory"))));
@@ -34,8 +32,7 @@ final class FileElsewhere {
     List<Path> roots = new ArrayList<>(Arrays.asList(home));
     roots.addAll(pathsIn(LocalFiles.read(sources.get(0)) + "\n" + LocalFiles.read(sources.get(1))));
     named = new NamedFiles(roots, known, sources);
-    String[] lines = String.valueOf(LocalFiles.read(record)).split("\n");
-    if (lines.length == 2 && lines[0].equals(version) && Files.exists(Paths.get(lines[1]))) found = lines[1];
+    found = LocalFiles.read(record);
   }
 
   static List<Path> pathsIn(String settings) {
@@ -45,21 +42,22 @@ final class FileElsewhere {
     return paths;
   }
 
-  /** Null while none is known. */
+  /** Null while none is known, and once it has been moved or deleted. */
   String path() {
-    return found;
+    String file = found;
+    return file != null && Files.exists(Paths.get(file)) ? file : null;
   }
 
-  synchronized void look(boolean hasStarted) throws IOException {
-    if (found != null) return;
-    if (!hasStarted) {
-      named.remember();
-      return;
-    }
+  synchronized void beforeStart() {
+    named.remember();
+  }
+
+  synchronized void look() throws IOException {
+    if (path() != null) return;
     String open = OpenFiles.findOutside(known, processes.list());
-    Path file = open == null ? named.findRewritten() : Paths.get(open);
+    Path file = open == null ? named.findWritten() : Paths.get(open);
     if (file == null) return;
     found = file.toString();
-    LocalFiles.replace(record, version + "\n" + found + "\n", false);
+    LocalFiles.replace(record, found, false);
   }
 }

@@ -71,7 +71,7 @@ public final class Launcher {
     generation = new Generation(settings);
     checkpoint = new Checkpoint(generation.storageAt(settings.get("checkpoint")), settings.get("checkpoint"), settings.get("address"), settings.runFile("checkpoint"));
     processes = new Processes("FAMS_OPS_TRACEBACK=" + System.getenv("FAMS_OPS_TRACEBACK"), settings.usesSpark());
-    fileElsewhere = new FileElsewhere(settings, versions.current(), processes, Paths.get(System.getenv().getOrDefault("HOME", System.getProperty("user.home"))));
+    fileElsewhere = new FileElsewhere(settings, processes, Paths.get(System.getenv().getOrDefault("HOME", System.getProperty("user.home"))));
     resources = new Resources(this, processes);
     workload = settings.usesSpark() ? generation.sparkWorkload(this) : new ChildProgram(settings, log, generation.assignment(), versions);
     variables = new Variables(settings, System.getenv());
@@ -98,6 +98,7 @@ public final class Launcher {
     clearance.await();
     if (settings.runsOnCluster()) daemon("fams-ops-heartbeat", clearance::keepHeartbeat);
     if (schedule != null) awaitNextRun();
+    if (!settings.usesSpark()) fileElsewhere.beforeStart();
     say("starting the application");
     startedNs = System.nanoTime();
     daemon("fams-ops-watch", clearance::watch);
@@ -186,7 +187,7 @@ public final class Launcher {
   }
 
   private void findWrittenFiles() {
-    if (!settings.usesSpark()) quietly(() -> fileElsewhere.look(startedNs != 0));
+    if (!settings.usesSpark() && startedNs != 0) quietly(fileElsewhere::look);
     quietly(() -> writtenFiles = WrittenFiles.describe(settings.version(), fileElsewhere.path()));
   }
 

@@ -2,7 +2,6 @@ package fams.application;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,13 +15,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.zip.ZipInputStream;
 
 /**
  * Finds state that a plain program opens only briefly, such as ~/state.json. Without root, Linux does not tell who has written a file, so a
- * file is taken to be the program's if it is rewritten while the program runs, and the program's code or settings have its name.
+ * file is taken to be the program's if it changes while the program runs, and the program's code or settings have its name.
  */
 final class NamedFiles {
   /** For each root, nearest first, so that a large tree costs no more than a small one. */
@@ -34,8 +32,8 @@ final class NamedFiles {
   private final List<Path> roots;
   private final List<Path> known;
   private final List<Path> sources;
-  private final Set<Path> searched = new HashSet<>();
-  private Map<Path, BasicFileAttributes> last;
+  private final Set<Path> unnamed = new HashSet<>();
+  private Map<Path, BasicFileAttributes> last = new HashMap<>();
 
   /** @param known the directories whose files are accounted for @param sources the program's code and settings */
   NamedFiles(List<Path> roots, List<Path> known, List<Path> sources) {
@@ -44,21 +42,21 @@ final class NamedFiles {
     this.sources = sources;
   }
 
-  /** Notes the files as they are, while the program is not running. */
+  /** Notes the files as they are, just before the program starts. */
   void remember() {
     last = list();
   }
 
-  /** @return a file that the program has rewritten since the last call of either method, or null */
-  Path findRewritten() {
+  /** @return a file that the program has written since the last call of either method, or null */
+  Path findWritten() {
     Map<Path, BasicFileAttributes> before = last;
     remember();
-    if (before == null) return null;
     for (Map.Entry<Path, BasicFileAttributes> entry : last.entrySet()) {
       Path file = entry.getKey();
       try {
-        if (!isRewritten(file, before.get(file), entry.getValue()) || searched.size() >= MAX_SEARCHES || !searched.add(file)) continue;
+        if (!isWritten(before.get(file), entry.getValue()) || unnamed.size() >= MAX_SEARCHES || unnamed.contains(file)) continue;
         for (Path source : sources) if (hasText(source, spellingsOf(file))) return file;
+        unnamed.add(file);
       } catch (IOException | UncheckedIOException e) {
         // The file has been deleted, or belongs to another user.
       }
@@ -85,14 +83,9 @@ final class NamedFiles {
     return files;
   }
 
-  /** A file that only gains lines is output. @param before null for a new file */
-  private static boolean isRewritten(Path file, BasicFileAttributes before, BasicFileAttributes now) throws IOException {
-    if (now.size() == 0 || before != null && before.lastModifiedTime().equals(now.lastModifiedTime())) return false;
-    if (before != null && (now.size() <= before.size() || !Objects.equals(before.fileKey(), now.fileKey()))) return true;
-    try (RandomAccessFile content = new RandomAccessFile(file.toFile(), "r")) {
-      content.seek(now.size() - 1);
-      return content.read() != '\n' || file.toString().endsWith(".json");
-    }
+  /** @param before null for a new file */
+  private static boolean isWritten(BasicFileAttributes before, BasicFileAttributes now) {
+    return now.size() > 0 && (before == null || before.size() != now.size() || !before.lastModifiedTime().equals(now.lastModifiedTime()));
   }
 
   /** A name without a dot, such as `config`, is a word that any program may have. */

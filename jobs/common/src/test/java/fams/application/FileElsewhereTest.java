@@ -26,7 +26,7 @@ public class FileElsewhereTest {
   public void install() throws IOException {
     home = folder.newFolder("home").toPath();
     settings = Installation.in(folder.newFolder("cluster", "run"));
-    write(settings.code().resolve("main.py"), "open('state.json'); open('seen.txt'); open('offset.txt'); open('~/count'); config");
+    write(settings.code().resolve("main.py"), "open('state.json'); open('seen.txt'); open('job.log'); open('offset.txt'); open('~/count'); config");
   }
 
   private void write(Path file, String text) throws IOException {
@@ -34,29 +34,31 @@ public class FileElsewhereTest {
     Files.setLastModifiedTime(Files.write(file, text.getBytes(StandardCharsets.UTF_8)), FileTime.fromMillis(clockMs += 1000));
   }
 
-  private FileElsewhere start(String version) throws IOException {
-    FileElsewhere elsewhere = new FileElsewhere(settings, version, new Processes("NO_SUCH_VARIABLE=1", false), home);
-    elsewhere.look(false);
+  private FileElsewhere start() throws IOException {
+    FileElsewhere elsewhere = new FileElsewhere(settings, new Processes("NO_SUCH_VARIABLE=1", false), home);
+    elsewhere.beforeStart();
     return elsewhere;
   }
 
   private String foundAfter(Path file, String... contents) throws IOException {
-    FileElsewhere elsewhere = start(file.toString());
+    FileElsewhere elsewhere = start();
     for (String content : contents) {
       write(file, content);
-      elsewhere.look(true);
+      elsewhere.look();
     }
     return elsewhere.path();
   }
 
   private void assertFound(Path file, String... contents) throws IOException {
     assertEquals(file.toString(), foundAfter(file, contents));
+    Files.delete(file);
   }
 
   @Test
-  public void findsAFileThatTheProgramNamesAndRewrites() throws IOException {
+  public void findsAFileThatTheProgramNamesAndWrites() throws IOException {
     assertFound(home.resolve(".local/share/shop/state.json"), "{}\n");
-    assertFound(home.resolve("offset.txt"), "1\n", "2\n");
+    assertFound(home.resolve("offset.txt"), "1\n");
+    assertFound(home.resolve("seen.txt"), "1\n", "1\n2\n");
     assertFound(home.resolve("count"), "1");
   }
 
@@ -77,21 +79,20 @@ public class FileElsewhereTest {
   }
 
   @Test
-  public void ignoresOutputAndTheFilesOfOthers() throws IOException {
+  public void ignoresLogsAndTheFilesOfOthers() throws IOException {
     write(home.resolve("state.json"), "{}");
-    assertNull(foundAfter(home.resolve("seen.txt"), "1\n", "1\n2\n"));
+    assertNull(foundAfter(home.resolve("job.log"), "1\n"));
     assertNull(foundAfter(home.resolve("notes.json"), "1", "2"));
     assertNull(foundAfter(home.resolve(".kube/config"), "1", "2"));
     assertNull(foundAfter(home.resolve(".cache/state.json"), "1", "2"));
   }
 
   @Test
-  public void remembersItUntilTheVersionChangesOrTheFileIsGone() throws IOException {
+  public void remembersItUntilItIsGone() throws IOException {
     Path file = home.resolve("state.json");
-    assertFound(file, "{}");
-    assertEquals(file.toString(), start(file.toString()).path());
-    assertNull(start("other").path());
+    foundAfter(file, "{}");
+    assertEquals(file.toString(), start().path());
     Files.delete(file);
-    assertNull(start(file.toString()).path());
+    assertNull(start().path());
   }
 }
