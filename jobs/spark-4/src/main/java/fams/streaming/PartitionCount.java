@@ -24,9 +24,9 @@ final class PartitionCount implements Function<OffsetRange, Sums> {
   PartitionCount(Map<String, Object> client, Counting counting) {
     this.counting = counting;
     this.client = new HashMap<>(client);
+    // The consumer prefetches only once its buffer is drained. Large polls let the next fetch overlap with processing.
     this.client.put("max.partition.fetch.bytes", 4 << 20);
-    // The records of one poll should fit the CPU's cache, and be garbage before the next collection.
-    this.client.put("max.poll.records", 2000);
+    this.client.put("max.poll.records", 100_000);
   }
 
   @Override
