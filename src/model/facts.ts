@@ -21,6 +21,8 @@ export interface HostFactsRequest {
   readonly dataDirs: readonly string[];
   /** Unpacked software archives: the directory and the path of its install record. */
   readonly bundles: readonly { readonly dir: string; readonly record: string }[];
+  /** The directories of `bundles` whose files are not listed. */
+  readonly unlisted?: readonly string[];
   /** Includes roles that the host does not have, because a service may still run after its role was removed. */
   readonly services: readonly ComponentName[];
   readonly logs?: Readonly<Partial<Record<ComponentName, string>>>;
@@ -196,6 +198,8 @@ export type InstalledSoftwareFacts =
       readonly intact: boolean;
       /** Set if the files are unmodified, but the services were since switched to another build. `intact` is then false. */
       readonly inactive?: true;
+      /** Set if the installation was completed, and its files were not looked at. `intact` is then true. */
+      readonly isUnlisted?: true;
     }
   /** The directory exists, but this cluster has no install record for it. */
   | { readonly kind: 'foreign' };

@@ -170,8 +170,8 @@ entries() {
   cd /
 }
 
-# a_bundle N DIR RECORD: the state is `yes` if the files are unchanged since unpacking, or `inactive` if they are unchanged but the digest
-# file that services watch names another build.
+# a_bundle N DIR RECORD KIND: the state is `yes` if the files are unchanged since unpacking, or `inactive` if they are unchanged but the
+# digest file that services watch names another build. With KIND `unlisted`, that is the state of any completed installation.
 a_bundle() {
   report_real_path "$2"
   previous_dirs "$@"
@@ -189,7 +189,9 @@ a_bundle() {
   watched=''
   { read -r watched <"${3%.record}.digest"; } 2>/dev/null
   intact=no
-  if [ "$(listing "$2")" = "$recorded" ]; then
+  if [ "$4" = unlisted ] && [ "$watched" = "$digest" ]; then
+    intact=unlisted
+  elif [ "$(listing "$2")" = "$recorded" ]; then
     if [ "$watched" = "$digest" ]; then intact=yes; else intact=inactive; fi
   fi
   line bundle "$1 ours $unpacked $intact"

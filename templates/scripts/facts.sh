@@ -1,6 +1,6 @@
 # facts.sh HOME BASE JAVA_HOME [KIND NUMBER WHAT MORE]...
 # Reports all facts about this host that a run needs. Read-only. An empty JAVA_HOME means that Java is detected automatically.
-# KIND is file, secret, dir, data (a directory that may contain an identity file), bundle, service, scan or name; names must come last.
+# KIND is file, secret, dir, data (a directory that may contain an identity file), bundle, unlisted, service, scan or name; names must come last.
 # NUMBER is echoed in the output. MORE is the install record for a bundle, the log file for a service, the name prefix of the files to
 # count for data, and the component for a scan; otherwise it is empty.
 #
@@ -69,7 +69,7 @@ facts() {
       file) a_file "$2" "$3" ;;
       secret) a_secret "$2" "$3" ;;
       dir | data) a_dir "$2" "$3" "$1" "$4" ;;
-      bundle) a_bundle "$2" "$3" "$4" ;;
+      bundle | unlisted) a_bundle "$2" "$3" "$4" "$1" ;;
       service) a_service "$2" "$3" "$4" ;;
       scan) a_scan "$2" "$3" "$4" ;;
       name) look_up "$2" "$3" & ;;

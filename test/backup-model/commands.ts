@@ -90,7 +90,7 @@ export class Commands {
     return this.run(interruptions, (process) =>
       backUpFrom(this.source(process, unreadable), {
         ...flowOptions(process.signal),
-        sink: (event) => void (event.kind === 'note' && this.notes.push(event.text)),
+        sink: (event) => void this.notes.push(...(event.kind === 'note' ? [event.text] : [])),
         ...flags,
         dir: this.directory.path,
         external,

@@ -175,6 +175,7 @@ export function parseSoftwareFacts(
     if (kind === 'absent' || kind === 'foreign') return { kind };
     if (kind !== 'ours') return records.fail(`no entry for the bundle in ${dir}`);
     const [digest = '', intact] = rest.split(' ');
+    if (intact === 'unlisted') return { kind, digest, intact: true, isUnlisted: true };
     return { kind, digest, intact: intact === 'yes', ...(intact === 'inactive' && { inactive: true }) };
   });
 }

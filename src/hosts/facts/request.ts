@@ -3,7 +3,7 @@ import type { HostFactsRequest } from '../../model/facts.js';
 
 /** Three paths, then four arguments per item to inspect: kind, index, name, option. Host names go last, to be resolved in parallel. */
 export function hostFactsScriptArgs(request: HostFactsRequest): readonly string[] {
-  const { files, secrets = [], bundles, services, names, logs = {}, counted = {}, scanned = [] } = request;
+  const { files, secrets = [], bundles, services, names, logs = {}, counted = {}, scanned = [], unlisted = [] } = request;
   const argsFor = (kind: string, all: readonly string[]): readonly string[] => all.flatMap((path, i) => [kind, String(i), path, '']);
   return [
     request.home,
@@ -14,7 +14,7 @@ export function hostFactsScriptArgs(request: HostFactsRequest): readonly string[
     ...dirsToInspect(request).flatMap(({ path, data }, i) =>
       data ? ['data', String(i), path, counted[path] ?? ''] : ['dir', String(i), path, ''],
     ),
-    ...bundles.flatMap(({ dir, record }, i) => ['bundle', String(i), dir, record]),
+    ...bundles.flatMap(({ dir, record }, i) => [unlisted.includes(dir) ? 'unlisted' : 'bundle', String(i), dir, record]),
     ...services.flatMap((component, i) => ['service', String(i), component, logs[component] ?? '']),
     ...scanned.flatMap(({ dir, component }, i) => ['scan', String(i), dir, component]),
     ...names.flatMap((name, i) => (isIP(name) === 0 ? ['name', String(i), name, ''] : [])),

@@ -21,7 +21,8 @@ export const hostBundle = check({
         here.flatMap(({ instance: { component }, layout }) => layout.bundles.map((use) => [use.dir, { use, component }])),
       );
       const [running] = here.flatMap((placement) => staleSparkReleaseOf(placement, facts) ?? []);
-      return [...uses.values()].map(({ use, component }) => ({
+      const listed = [...uses.values()].filter(({ use }) => !isUnlisted(host.bundles[use.dir]));
+      return listed.map(({ use, component }) => ({
         ...(running !== undefined && use.bundle.name === 'spark'
           ? asDrift(pendingSparkRelease(name, running, use))
           : judgeBundle(use, ops[deployCommandOf(component)], host)),
@@ -29,6 +30,9 @@ export const hostBundle = check({
       }));
     }),
 });
+
+const isUnlisted = (installed: HostFacts['bundles'][string] | undefined): boolean =>
+  installed?.kind === 'ours' && installed.isUnlisted === true;
 
 const pendingSparkRelease = (host: string, running: string, { bundle }: SoftwareInstallPaths): Finding =>
   warn(

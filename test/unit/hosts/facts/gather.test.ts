@@ -154,6 +154,10 @@ describe.each(SHELLS)('%s', { tags: ['linux'] }, (shell) => {
     expect(await bundle()).toEqual({ kind: 'ours', digest: 'abc', intact: true });
     utimesSync(jar, 1001, 1001);
     expect(await bundle()).toEqual({ kind: 'ours', digest: 'abc', intact: false });
+    const unlisted = async (): Promise<unknown> => (await gather(at, { bundles: [{ dir, record }], unlisted: [dir] })).bundles[dir];
+    expect(await unlisted()).toMatchObject({ isUnlisted: true });
+    write(join(at.base, 'bundles', 'kafka.digest'), '');
+    expect(await unlisted()).toEqual({ kind: 'ours', digest: 'abc', intact: false });
   });
 
   test('reports listening ports with their processes', { timeout: LONG }, async () => {

@@ -93,7 +93,11 @@ public final class Launcher {
     Runtime.getRuntime().addShutdownHook(new Thread(this::beforeExit, "fams-ops-exit"));
     daemon("fams-ops-report", this::report);
     daemon("fams-ops-files", () -> {
-      for (; ; Thread.sleep(FILES_MS)) findChangedFile();
+      for (;;) {
+        long beganNs = System.nanoTime();
+        findChangedFile();
+        Thread.sleep(Math.max(FILES_MS, Resources.DISK_DUTY * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNs)));
+      }
     });
     clearance.await();
     if (settings.runsOnCluster()) daemon("fams-ops-heartbeat", clearance::keepHeartbeat);

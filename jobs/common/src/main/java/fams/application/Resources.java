@@ -16,7 +16,7 @@ final class Resources {
   private static final long MEASURE_MS = 3000;
   private static final long DISK_MS = 30_000;
   /** Measuring many files takes at most this share of the time. */
-  private static final long DISK_DUTY = 50;
+  static final long DISK_DUTY = 50;
 
   private final Launcher launcher;
   private final Processes processes;
