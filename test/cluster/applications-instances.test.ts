@@ -106,10 +106,10 @@ describeGenerations('a service with two instances', optionsFor, ({ bed, fams, fa
     let output = '';
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (output += chunk.toString()));
     const remedy = (): readonly string[] =>
-      /interrupted launch is running; "fams-ops exec --limit (\S+) -- kill (\d+)"/.exec(output)?.slice(1) ?? [];
+      /interrupted launch is running; "fams-ops exec --limit (\S+) -- sh -c '(kill \d+)'"/.exec(output)?.slice(1) ?? [];
     await expect.poll(remedy, POLL).toHaveLength(2);
-    const [host = '', pid = ''] = remedy();
-    await fams.succeed('exec', '--limit', host, '--', 'kill', pid);
+    const [host = '', script = ''] = remedy();
+    await fams.succeed('exec', '--limit', host, '--', 'sh', '-c', script);
     await expect.poll(() => child.exitCode, POLL).toBe(1);
     expect(output).toContain('corrected');
   });

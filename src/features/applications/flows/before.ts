@@ -27,7 +27,7 @@ export async function runBefore(
     const poll = async (): Promise<GatePollResult> => {
       answer = await ask();
       const [state, timer] = answer;
-      const howToStop = timer === undefined ? '' : `; "fams-ops exec --limit ${host} -- kill ${timer}" stops it`;
+      const howToStop = timer === undefined ? '' : `; "fams-ops exec --limit ${host} -- sh -c 'kill ${timer}'" stops it`;
       return state === 'running' ? { done: false, detail: `${subject} is running${howToStop}` } : { done: true, detail: 'it has ended' };
     };
     await waitUntil({ ...cluster, waitsFor: `"before" of ${name} on ${host}`, deadlineMs: BEFORE_LIMIT_MS + REQUEST_MS, todo: [], poll });
