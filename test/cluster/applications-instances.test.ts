@@ -262,11 +262,13 @@ describeGenerations('a service with two instances', optionsFor, ({ bed, fams, fa
     writeBesideInventory(fams, 'hog.sh', '#!/bin/sh\nwhile :; do head -c 10000000 /dev/zero >>big; sleep 0.1; done\n');
     await fams.run('launch', 'hog', '--yes');
     await expect.poll(async () => (await fams.run('verify', '--fast')).stdout, POLL).toContain('it has filled the disk');
-    await faults.run(1, ['rm', `${BASE}/spark/applications/hog/big`]);
+    await fams.run('stop', 'hog');
+    await faults.run(1, ['cp', '/dev/null', `${BASE}/spark/applications/hog/big`]);
     const uploads = 'for i in $(seq 9999); do head -c 2000000 /dev/zero >/tmp/upload$i; sleep 0.05; done';
     writeBesideInventory(fams, 'hog.sh', `#!/bin/sh\n${uploads}\n`);
     await fams.run('launch', 'hog', '--yes');
     await expect.poll(async () => (await fams.run('verify', '--fast')).stdout, POLL).toContain('it has filled the disk');
+    expect(await faults.run(1, ['ls', '/tmp'])).toContain('upload1');
     await kcatOn(1).produce('orders', ['still writable']);
     expect(await faults.pidOf(1, 'kafka')).toBe(broker);
   });
