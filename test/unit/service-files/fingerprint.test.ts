@@ -49,7 +49,8 @@ describe('withoutComments', () => {
       .filter((path) => !path.startsWith('bundle/') && /\.(properties|run|before)$|visitors$/.test(path));
     expect(paths).toContain('kafka/4/entry.properties');
     // These have lost the keys for a reset by hand. The calculator restarts for its new jar anyway.
-    for (const path of paths.filter((one) => !one.endsWith('/commit.properties'))) {
+    // The start script of a Kafka 0.8 broker has other messages. 0.11.0 restarts that broker anyway.
+    for (const path of paths.filter((one) => !one.endsWith('/commit.properties') && one !== 'kafka/kafka.before')) {
       const name = path.replace('/visitors', '.visitors');
       // That placeholder is empty unless a user has a certificate, which no earlier release allows. The golden files show it.
       const template = readTemplate(path)
