@@ -21,7 +21,13 @@ test.each(SHELLS)('%s', { timeout: TIMEOUT_MS }, async (shell) => {
     const { secrets } = await gatherFacts(testHost.session(), request, { deadlineMs: TIMEOUT_MS, signal: new AbortController().signal });
     expect(secrets).toEqual({
       [gone]: { kind: 'absent' },
-      [key]: { kind: 'there', mode: 0o600, owner: userInfo().username, sha256: createHash('sha256').update(TEXT).digest('hex') },
+      [key]: {
+        kind: 'there',
+        bytes: TEXT.length,
+        mode: 0o600,
+        owner: userInfo().username,
+        sha256: createHash('sha256').update(TEXT).digest('hex'),
+      },
       [testHost.home]: expect.objectContaining({ kind: 'there', sha256: null }) as unknown,
     });
   } finally {
