@@ -90,7 +90,7 @@ interface FlowHooks {
   readonly flagsOf: (request: ProvisionRequest) => readonly string[];
   /** Runs before any host is contacted. @throws AppError USAGE if those flags do not apply to the cluster */
   readonly requireFlags: (cluster: Cluster, request: ProvisionRequest) => void;
-  /** What `start` does with named services whose process is running, but does not work. */
+  /** The stages that `start` adds for named services that are running but held. */
   readonly startStagesOf: (resolved: ResolvedCluster, facts: FactsByHost, named: readonly string[]) => readonly Stage[];
   /** Supplies the evidence of checks that needs more than the cluster's own connections. */
   readonly supplyEvidence: (reads: ClusterReadCache, checks: readonly Check[], options: CheckSelection & FlowOptions) => Promise<void>;

@@ -11,7 +11,7 @@ export async function requireConfirmation({ questions }: FlowOptions, command: s
 
 interface NamedLoss {
   readonly command: string;
-  /** What the user has to type. */
+  /** The name that the user must type to confirm. */
   readonly name: string;
   readonly lost: string;
   /** Shown before the question. */
