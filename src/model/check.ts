@@ -112,6 +112,8 @@ export interface Finding extends Remedy {
   readonly tier?: DeploymentTier;
   /** Hosts whose outage would fully explain this finding. If the check's component is down on all of them, that is its cause. */
   readonly causedByHosts?: readonly HostName[];
+  /** Set by `notCompared`. */
+  readonly isSkipped?: true;
   /** Set by `asDrift`. */
   readonly drift?: Readonly<Record<string, unknown>>;
   /** Its remedy works while those hosts cannot be reached, so it is then reported by itself. */

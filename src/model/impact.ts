@@ -13,6 +13,7 @@ export type ClientImpactKind =
   | 'clients-unknown'
   | 'clients-unchecked'
   | 'unreachable-from-here'
+  | 'writes-may-fail'
   | 'access-differs';
 
 /** Something that runs on Kafka does not do its work, or may not. */
@@ -20,6 +21,7 @@ export type WorkloadImpactKind =
   | 'application-down'
   | 'application-probably-down'
   | 'application-cut-off'
+  | 'application-ended'
   | 'application-stalled'
   | 'application-run-failed'
   | 'application-denied'

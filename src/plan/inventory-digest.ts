@@ -49,6 +49,7 @@ function applicationSettingsOf({ restart, everyMs, program, ...rest }: NonNullab
   return {
     ...rest,
     restart: restart === 'always' ? restart : undefined,
+    isMeantToEnd: undefined,
     everyMs: everyMs ?? undefined,
     program: {
       ...program,

@@ -51,8 +51,9 @@ export function evaluateChecks(
     const durationMs = Math.max(0, ...check.needs.map((source) => ms[source.id] ?? 0));
     return judgeOne(check, evidence, resolved).map(({ explains = [], outlastsHostLoss, causedByHosts, drift, ...rest }): JudgedReport => {
       const tier = rest.tier ?? tierOf(check.id, rest.target);
-      if (mayBeNewerWork(drift, tier, resolved)) {
-        const skipped = plainReport('skip', rest.target, 'not compared, because the inventory is an old one', '');
+      if (rest.isSkipped === true || mayBeNewerWork(drift, tier, resolved)) {
+        const reason = rest.isSkipped === true ? rest.message : 'the inventory is an old one';
+        const skipped = plainReport('skip', rest.target, `not compared, because ${reason}`, '');
         return { check, report: { id: check.id, ...skipped, tier, ms: durationMs }, explains: [], causedByHosts: [] };
       }
       const standsAlone = outlastsHostLoss === true && causedByHosts?.some((host) => reached.get(host)?.ok === false) === true;

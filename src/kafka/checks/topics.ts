@@ -17,9 +17,11 @@ import type { Finding, Remedy } from '../../model/check.js';
 import type { Topic } from '../../model/cluster.js';
 import type { ClusterMetadata, TopicState } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { describeTopicDrift, hasExtraPartitions } from '../../model/queries/topic-drift.js';
+import { acceptsLess, describeTopicDrift, hasExtraPartitions } from '../../model/queries/topic-drift.js';
 import { metadata } from '../live/sources.js';
 import { featureResourcesOf } from '../../model/feature-resources.js';
+
+const MAY_REJECT = 'may-reject';
 
 export const kafkaTopics = check({
   id: 'kafka.topics',
@@ -27,7 +29,10 @@ export const kafkaTopics = check({
   needs: { metadata },
   of: 'kafka',
   disturbedBy: ['provision', 'reassignment'],
-  impact: ({ status, value }) => (status === 'crit' && typeof value !== 'number' ? 'topic-missing' : null),
+  impact: ({ status, value }) => {
+    if (value === MAY_REJECT) return 'writes-may-fail';
+    return status === 'crit' && typeof value !== 'number' ? 'topic-missing' : null;
+  },
   explain:
     'Every topic in the inventory must exist with the declared partition count, replication factor and configs. A missing topic or a ' +
     'different partition count is critical, because keys then map to different partitions. If no provision has applied that entry ' +
@@ -99,8 +104,10 @@ function judgeTopic(topic: Topic, { topics, deleting }: ClusterMetadata, resolve
 
 function judgeConfigs(topic: Topic, state: TopicState, resolved: ResolvedCluster): readonly Finding[] {
   const { name } = topic;
-  const drift = describeTopicDrift(featureResourcesOf(resolved).withOwnConfigs(topic, state.config), state);
+  const expected = featureResourcesOf(resolved).withOwnConfigs(topic, state.config);
+  const drift = describeTopicDrift(expected, state);
+  const value = !topic.internal && acceptsLess(expected, state) ? MAY_REJECT : drift.length;
   return drift.length === 0
     ? []
-    : [asDrift(warn(name, drift.length, `differs from the inventory: ${drift.join('; ')}`, PROVISION_FIX), { topics: topic })];
+    : [asDrift(warn(name, value, `differs from the inventory: ${drift.join('; ')}`, PROVISION_FIX), { topics: topic })];
 }

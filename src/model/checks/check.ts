@@ -115,6 +115,8 @@ const findingWith =
 /** A passing check result with a recommendation, which is shown to the user but does not affect the overall status. */
 export const okFindingWithAdvice = findingWith('ok');
 export const ok = (target: string, value: Value, message: string): Finding => okFindingWithAdvice(target, value, message, NO_REMEDY);
+/** Is reported as skipped. Use it where nothing is wrong or unreadable, but the check has had nothing to compare. */
+export const notCompared = (target: string, message: string): Finding => ({ ...ok(target, null, message), isSkipped: true });
 export const warn = findingWith('warn');
 export const crit = findingWith('crit');
 /** A check result with status `unknown`. Use only when a response arrived but lacks the required value. */

@@ -34,6 +34,16 @@ export function driftedTopicConfigKeys(topic: Topic, state: TopicState): readonl
     .sort();
 }
 
+/** Kafka's default of max.message.bytes is slightly higher on both generations. */
+const DEFAULT_BATCH_BYTES = 1_000_000;
+
+/** Whether the topic rejects records that it would accept as declared: larger ones, or those without a key. */
+export function acceptsLess({ config: declared }: Topic, { config: actual }: TopicState): boolean {
+  const isCompacted = (config: Topic['config']): boolean => config['cleanup.policy']?.includes('compact') === true;
+  const maxBytes = Number(actual['max.message.bytes'] ?? Infinity);
+  return maxBytes < Number(declared['max.message.bytes'] ?? DEFAULT_BATCH_BYTES) || (isCompacted(actual) && !isCompacted(declared));
+}
+
 /** Whether a topic has more partitions than declared. Exempts the `verify` topic, which keeps the partitions of removed brokers. */
 export const hasExtraPartitions = (topic: Topic, { partitions }: TopicState): boolean =>
   partitions.length > topic.partitions && topic.name !== PROBE_TOPIC && topic.derived !== true;

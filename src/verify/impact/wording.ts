@@ -72,12 +72,14 @@ export const CLIENT_WORDINGS: Readonly<Record<ClientImpactKind, Wording>> = {
   'clients-unknown': urgent(() => 'whether clients are affected is unknown'),
   'clients-unchecked': minor(() => 'whether clients are affected was not checked'),
   'unreachable-from-here': minor(() => 'clients on this machine cannot reach every broker'),
+  'writes-may-fail': minor((targets) => `the config of ${topics(targets)} may reject some writes`),
   'access-differs': minor(users('may be refused', 'may be refused')),
 };
 
 export const WORKLOAD_WORDINGS: Readonly<Record<WorkloadImpactKind, Wording>> = {
   'application-down': urgent(applications('is down', 'are down')),
   'application-probably-down': urgent(applications('is probably down', 'are probably down')),
+  'application-ended': urgent(applications('has ended', 'have ended')),
   'application-cut-off': urgent(
     applications('cannot reach all that it needs on other hosts', 'cannot reach all that they need on other hosts'),
   ),

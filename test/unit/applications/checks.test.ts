@@ -12,17 +12,28 @@ const ago = (seconds: number): string => new Date(NOW - seconds * 1000).toISOStr
 const resolved = resolveClusterFromInventory(clusterWith({}));
 const { paths, placed } = totalsOf(resolved);
 
-function problems(service: Partial<ServiceFacts>, state: object, query: object = {}): readonly string[] {
+function problems(
+  service: Partial<ServiceFacts>,
+  state: object,
+  query: object = {},
+  { cluster = resolved, brokers = '' } = {},
+): readonly string[] {
   const queries = [{ name: 'query', batchId: 4, intervalMs: 0, batchMs: 1000, lag: 70, ...query }];
   const host = freshHost(HOSTS[0], {
     clockMs: NOW,
     services: { 'app-totals': runningService('', { startedAt: ago(600), ...service }) },
-    files: { [paths.state]: fileOf(JSON.stringify({ state: 'running', pid: 101, at: ago(1), queries, ...state }), 0o600) },
+    files: {
+      [paths.state]: fileOf(JSON.stringify({ state: 'running', pid: 101, at: ago(1), queries, ...state }), 0o600),
+      ...(brokers !== '' && { [`${paths.conf}.kafka.properties`]: fileOf(`bootstrap.servers=${brokers}\n`, 0o644) }),
+    },
   });
   const evidence = buildCheckEvidence([perHostEvidenceEntry(factsSource, new Map([[HOSTS[0], { ok: true, value: host }]]))]);
-  const findings = applicationChecks.flatMap((check) => check.judge({ evidence, resolved, hosts: [HOSTS[0]], placed: [placed] }));
+  const findings = applicationChecks.flatMap((check) => check.judge({ evidence, resolved: cluster, hosts: [HOSTS[0]], placed: [placed] }));
   return findings.flatMap(({ status, message }) => (status === 'ok' ? [] : [`${status}: ${message}`]));
 }
+
+const FINISHED = { state: 'stopped', pid: null, stoppedOnPurpose: true, isFinished: true } as const;
+const meantToEnd = resolveClusterFromInventory(clusterWith({ restart: 'on-failure' }));
 
 const schedule = (lateSeconds: number): object => ({ everyMs: 3_600_000, nextAt: ago(lateSeconds), startedAt: ago(lateSeconds + 3600) });
 
@@ -30,7 +41,9 @@ it.each<[string, Parameters<typeof problems>]>([
   ['a running one', [{}, {}]],
   ['one between the launchers of two runs', [{ startedAt: ago(1) }, { pid: 7, schedule: schedule(-60) }]],
   ['a scheduled run that is starting', [{}, { state: 'starting', schedule: schedule(-60) }]],
-  ['a finished one', [{ state: 'stopped', pid: null, stoppedOnPurpose: true, isFinished: true }, {}]],
+  ['a finished one', [FINISHED, {}]],
+  ['a long run that is meant to end', [FINISHED, { hasRunLong: true }, {}, { cluster: meantToEnd }]],
+  ['one that knows only some of the brokers', [{}, {}, {}, { brokers: `gone:9096,${HOSTS[0]}:9096` }]],
   ['one that waits for its trigger', [{}, {}, { intervalMs: 600_000, waitingSince: ago(500) }]],
   ['one that waits for minOffsetsPerTrigger', [{}, {}, { maxDelayMs: 900_000, waitingSince: ago(500) }]],
   ['one that has recovered from crashes', [{ restarts: 5 }, {}]],
@@ -50,10 +63,9 @@ it.each<[RegExp, Parameters<typeof problems>]>([
       { state: 'waiting', schedule: { ...schedule(-60), failure: 'KeyError' } },
     ],
   ],
-  [
-    /^warn: .* background processes/,
-    [{ state: 'stopped', pid: null, stoppedOnPurpose: true, isFinished: true }, { hasLeftProcesses: true }],
-  ],
+  [/^warn: .* background processes/, [FINISHED, { hasLeftProcesses: true }]],
+  [/^warn: has exited with 0 after a long run/, [FINISHED, { hasRunLong: true }]],
+  [/^warn: .* none of the brokers' addresses/, [{}, {}, {}, { brokers: `${HOSTS[0]}:1` }]],
   [/^crit: is not running/, [{ state: 'stopped', pid: null }, {}]],
   [/^warn: no query uses the state in .*old/, [{}, { unusedCheckpoint: '/checkpoints/totals/old/' }]],
   [/^warn: query has its checkpoint in \/tmp\/x, a temporary directory/, [{}, {}, { checkpoint: '/tmp/x' }]],

@@ -19,7 +19,7 @@ function statusWith(variables: (() => Variables) | null): string {
   const evidence = buildCheckEvidence([perHostEvidenceEntry(facts, new Map([[HOSTS[0], { ok: true, value: host }]]))]);
   return applicationSecrets
     .judge({ evidence, resolved, hosts: [HOSTS[0]], placed: [placed] })
-    .map(({ status }) => status)
+    .map(({ status, isSkipped }) => (isSkipped === true ? 'skip' : status))
     .join();
 }
 
@@ -29,7 +29,7 @@ it('warns of other secrets than those of the envFile', () => {
 
 it('ignores the shell', () => {
   vi.stubEnv('TOKEN', 'other');
-  expect(statusWith(null)).toBe('ok');
+  expect(statusWith(null)).toBe('skip');
 });
 
 it('does not pass with a file that cannot be read', () => {

@@ -3,11 +3,12 @@ import type { FindingOutcome } from '../../../model/check.js';
 import type { ImpactKind } from '../../../model/impact.js';
 
 export function impactOfState({ status, value }: FindingOutcome): ImpactKind | null {
-  if (status === 'unknown') return 'application-unknown';
+  if (status === 'unknown' || value === 'old-brokers') return 'application-unknown';
   if (status === 'crit') {
     if (value === 'run-failed') return 'application-run-failed';
     return value === 'silent' || value === 'overdue' ? 'application-stalled' : 'application-down';
   }
+  if (value === 'ended') return 'application-ended';
   if (value === 'suspended') return 'application-stalled';
   if (value === 'absent') return 'application-absent';
   if (value === 'stopped' || value === 'finished') return 'application-stopped';

@@ -1,5 +1,16 @@
 // application.reach: the probe of `ready` runs on the instance's own host, so it also passes where no client gets through.
-import { asDrift, check, conditional, defineClusterDataSource, facts, ok, ops, remedy, warn } from '../../../model/checks/check.js';
+import {
+  asDrift,
+  check,
+  conditional,
+  defineClusterDataSource,
+  facts,
+  notCompared,
+  ok,
+  ops,
+  remedy,
+  warn,
+} from '../../../model/checks/check.js';
 import type { HostName } from '../../../model/cluster.js';
 import { ANY_APPLICATION } from '../../../model/queries/applications.js';
 import type { PlacedInstance } from '../../../model/resolved.js';
@@ -24,7 +35,7 @@ const sharedPortOf = (application: Application | undefined): number | undefined 
     ? application.ready?.port
     : undefined;
 
-/** By target: the instances that none of the testing hosts can connect to. */
+/** By target: the instances that none of the testing hosts can connect to. `from` is empty if there is no such host. */
 export const reachSource = defineClusterDataSource<ReadonlyMap<string, Blocked>>({
   id: 'applicationReach',
   what: 'the ports of the applications',
@@ -37,7 +48,8 @@ export const reachSource = defineClusterDataSource<ReadonlyMap<string, Blocked>>
       if (port === undefined || !reachable.includes(host.name)) return [];
       const from = reachable.filter((name) => name !== host.name).slice(0, MAX_TESTING_HOSTS);
       const [first, ...others] = await Promise.all(from.map((name) => testConnection(name, { address: host.address, port }, live)));
-      if (first === undefined || [first, ...others].some(({ outcome }) => outcome === 'connected')) return [];
+      if (first === undefined) return [[targetOf(one), { from, reason: 'no other host is reachable' }] as const];
+      if ([first, ...others].some(({ outcome }) => outcome === 'connected')) return [];
       return [[targetOf(one), { from, reason: first.reason }] as const];
     });
     return new Map((await Promise.all(blocked)).flat());
@@ -58,8 +70,10 @@ export const applicationReach = check({
     deployedApplicationsOf({ ...resolved, placed }, facts).map(({ application, placed: one, host, state }) => {
       const [target, port] = [targetOf(one), sharedPortOf(application)];
       const problem = blocked.get(target);
-      if (port === undefined || host === undefined || !isReady(state)) return ok(target, null, 'has no port to test');
-      if (problem === undefined) return ok(target, port, `no other host has failed to reach port ${port}`);
+      if (port === undefined) return ok(target, null, 'has no port to test');
+      if (host === undefined || !isReady(state)) return notCompared(target, 'it is not ready');
+      if (problem === undefined) return ok(target, port, `another host has reached port ${port}`);
+      if (problem.from.length === 0) return notCompared(target, problem.reason);
       const addresses = host.listeners.filter((listener) => listener.port === port).map(({ address }) => address);
       const isLocal = addresses.length > 0 && addresses.every((address) => /^(127\.|::1$)/.test(address));
       const proxy = remedy`If clients come only through a proxy on its own host, set ready.host to localhost and run ${conditional(ops.launch)}.`;

@@ -1,5 +1,6 @@
 import type { Check, Finding } from '../../../model/check.js';
 import {
+  asDrift,
   asRootCause,
   changes,
   check,
@@ -20,6 +21,7 @@ import type { FactsByHost, HostFacts, ServiceFacts } from '../../../model/facts.
 import { ANY_APPLICATION } from '../../../model/queries/applications.js';
 import { ageByHostClockMs } from '../../streaming/index.js';
 import { formatSecondsOrMinutes } from '../../../model/queries/transactions.js';
+import { readProperties } from '../../../service-files/formats/properties-parser.js';
 import { formatList, pluralize } from '../../../util/text.js';
 import { deletedRecordsRemedy, failingBatchRemedy, holdRemedy } from '../model/remedies.js';
 import { parseApplicationState, textOnHost, type ApplicationState, type QueryState } from '../model/state.js';
@@ -54,7 +56,7 @@ const applicationState = check({
     'Checks that each application of the inventory is running or has finished. It is critical if its host has lost it, or if it is in a crash loop ' +
     '(crashLoopRestarts restarts, and up for less than steadySeconds, or than twice its last run of up to ten minutes), has not reported its state for silentSeconds, or is held back ' +
     'because its checkpoint is missing or does not fit the cluster, or because it has filled the disk of a broker. With ready, it is critical if ' +
-    'the probe has failed for unreadySeconds. It warns if an update is unfinished, or has failed, so that an earlier version runs, ' +
+    'the probe has failed for unreadySeconds. It warns if a program without Spark and without restart has exited with 0 after more than a minute, if an update is unfinished, or has failed, so that an earlier version runs, ' +
     'and if a failover or a restore has left the application to "fams-ops launch". On a standby, and before the first launch of a new ' +
     'cluster, the check is skipped. With every, a failed run is critical. A run that is overdueSeconds late is a warning, and critical ' +
     'after another interval.',
@@ -132,20 +134,25 @@ function judgeService(one: Observed, limits: typeof STATE_LIMITS): Finding | nul
 
 function judgeFinished({ application, host, paths, target }: Observed): Finding {
   if (!mayFinish(application)) return warn(target, 'finished', 'has finished, and does not run again', remedy`Run ${ops.launch}.`);
-  if (parseApplicationState(textOnHost(host, paths.state) ?? '')?.hasLeftProcesses !== true)
-    return ok(target, 'finished', 'has finished with exit code 0');
-  const fix = remedy`Run it in the foreground, or have it wait for them or end them. Then run ${conditional(ops.launch)}.`;
-  return warn(target, 'finished', 'has exited with 0 while its background processes were running, so they were stopped', fix);
+  const last = parseApplicationState(textOnHost(host, paths.state) ?? '');
+  if (last?.hasLeftProcesses === true) {
+    const fix = remedy`Run it in the foreground, or have it wait for them or end them. Then run ${conditional(ops.launch)}.`;
+    return warn(target, 'finished', 'has exited with 0 while its background processes were running, so they were stopped', fix);
+  }
+  // A consumer in a pipeline, or one that catches every error, also exits with 0. A restart could make an import run twice.
+  if (last?.hasRunLong === true && application.isMeantToEnd !== true) {
+    const fix = remedy`If it should keep running, give it restart: always and run ${conditional(ops.launch)}. If it is meant to end, give it restart: on-failure, which does not run it again.`;
+    return warn(target, 'ended', 'has exited with 0 after a long run, and is not restarted', fix);
+  }
+  return ok(target, 'finished', 'has finished with exit code 0');
 }
 
 /** An application that commits batches between its crashes works, however badly; host.service reports the crashes. */
 const hasCommitted = (state: ApplicationState | null): boolean =>
   state?.queries.some(({ committedAt }) => committedAt !== undefined) === true;
 
-function judgeProcess(
-  { application, placed, host, service, target, state, schedule, rejection, isUpdating }: Observed,
-  limits: typeof STATE_LIMITS,
-): Finding {
+function judgeProcess(one: Observed, limits: typeof STATE_LIMITS): Finding {
+  const { application, placed, host, service, target, state, schedule, rejection, isUpdating } = one;
   const { component } = placed.instance;
   const logs = remedy`Check ${ops.logs(component)}.`;
   const silentMs = ageByHostClockMs(state?.at ?? service.startedAt ?? new Date(host.clockMs).toISOString(), host);
@@ -184,9 +191,25 @@ function judgeProcess(
       'is part of an unfinished update',
       remedy`Unless a launch is under way, run ${conditional(ops.launch)}.`,
     );
-  return state.reason === undefined
-    ? ok(target, 'running', 'is running')
-    : warn(target, state.cause === undefined ? 'suspended' : 'running', `is running, but ${state.reason}`, logs);
+  if (state.reason !== undefined)
+    return warn(target, state.cause === undefined ? 'suspended' : 'running', `is running, but ${state.reason}`, logs);
+  return knowsNoBroker(one)
+    ? asDrift(
+        warn(target, 'old-brokers', "is running, but has none of the brokers' addresses in the inventory", remedy`Run ${ops.launch}.`),
+      )
+    : ok(target, 'running', 'is running');
+}
+
+/** On Kafka 0.8, the launcher talks only to ZooKeeper, so it does not notice that the brokers have other ports. */
+function knowsNoBroker({ placed, host, paths }: Observed): boolean {
+  const path = `${paths.conf}.kafka.properties`;
+  const brokersIn = (text: string | null | undefined): readonly string[] =>
+    readProperties(text ?? '')
+      .get('bootstrap.servers')
+      ?.split(',') ?? [];
+  const installed = brokersIn(textOnHost(host, path));
+  const planned = brokersIn(placed.layout.files.find((file) => file.path === path)?.text);
+  return installed.length > 0 && !installed.some((broker) => planned.includes(broker));
 }
 
 const UNUSED_CHECKPOINT_REMEDY = remedy`If a query should, correct its checkpointLocation and run ${conditional(ops.launch)}. Otherwise delete the files of that query, unless another application has taken them over.`;

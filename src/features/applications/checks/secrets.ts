@@ -1,6 +1,6 @@
 // application.secrets: a launch with another cluster's variables leaves a program that runs, and cannot log in anywhere.
 import { errorMessageOf } from '../../../errors/app-error.js';
-import { asDrift, check, conditional, facts, ok, ops, remedy, unknown, warn } from '../../../model/checks/check.js';
+import { asDrift, check, conditional, facts, notCompared, ok, ops, remedy, unknown, warn } from '../../../model/checks/check.js';
 import { ANY_APPLICATION } from '../../../model/queries/applications.js';
 import { activeEnvFileOf } from '../../../model/queries/secrets.js';
 import { deployedApplicationsOf } from '../plan/deployed.js';
@@ -19,7 +19,7 @@ export const applicationSecrets = check({
       const target = `${one.placed.instance.host.name}/${one.placed.instance.component}`;
       const file = activeEnvFileOf(resolved.cluster);
       if (one.host?.secrets[one.paths.secrets]?.kind !== 'there') return ok(target, null, 'has no secrets');
-      if (file === null) return ok(target, null, 'there is no envFile to compare its secrets with');
+      if (file === null) return notCompared(target, 'there is no envFile');
       try {
         if (planSecrets(one, resolved.cluster, {}).actions.length === 0) return ok(target, null, `no secret differs from ${file}`);
         return asDrift(

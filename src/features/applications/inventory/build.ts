@@ -73,6 +73,7 @@ function buildApplication(entry: ApplicationEntry, i: number, { hosts, source, r
     args: wordsOf('args'),
     // A service that handles SIGTERM exits with 0, and would then stay down as finished.
     restart: entry.restart ?? ((entry.ready ?? entry.hosts) !== undefined && entry.every === undefined ? 'always' : 'on-failure'),
+    ...(entry.restart === 'on-failure' && { isMeantToEnd: true }),
     everyMs: entry.every === undefined ? null : parseDurationMs(entry.every),
     ...(entry.state === 'cache' && { state: entry.state }),
     user,

@@ -80,8 +80,9 @@ const applicationSchema = z.strictObject({
   restart: z
     .enum(['on-failure', 'always'])
     .meta({
-      description: 'always: also restart the application after exit code 0. That is the default with hosts or ready.',
-      default: 'on-failure',
+      description:
+        'always: also restart the application after exit code 0. That is the default with hosts or ready. on-failure: it is meant to end. ' +
+        'Without this key, exit code 0 ends it too, but verify warns if a program without Spark has run for over a minute.',
     })
     .optional(),
   every: validatedStringSchema(validateInterval, 'Run an application that ends again at this interval, such as 1h.').optional(),

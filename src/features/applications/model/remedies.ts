@@ -52,7 +52,7 @@ export function checkpointRemedy(
     case 'unknown-format':
       return remedy`If a later release has written it, update fams-ops and run ${launch}. ${fromBackup} ${startOver}`;
     default:
-      return remedy`${byHand} For a program without Spark, ${restore} gets it from a backup. ${startOver}`;
+      return remedy`${byHand} For a program without Spark, ${restore} gets it from a backup, which has no file from outside its directories. ${startOver}`;
   }
 }
 

@@ -46,6 +46,8 @@ export interface Application {
   readonly args: readonly string[];
   /** `always` also restarts it after exit code 0. */
   readonly restart: 'on-failure' | 'always';
+  /** Set if `restart: on-failure` is declared. No host knows it, so that adding the key does not run a finished program again. */
+  readonly isMeantToEnd?: true;
   /** The time from one start of a scheduled application to the next; null if it is not scheduled. */
   readonly everyMs: number | null;
   /** `cache`: it rebuilds its files, so no backup or failover needs them. */

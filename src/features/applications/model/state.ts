@@ -61,6 +61,8 @@ const stateSchema = z.object({
   unreadyMs: z.number().exactOptional(),
   /** Whether the program has exited with 0 while others of its processes were running, which were then stopped. */
   hasLeftProcesses: z.boolean().exactOptional(),
+  /** Whether this version of a plain program has run for over a minute at a time. */
+  hasRunLong: z.boolean().exactOptional(),
   resources: resourcesSchema.exactOptional(),
   webUrl: z.string().exactOptional(),
   /** A directory with the state of an earlier query, which no query of this process has. */

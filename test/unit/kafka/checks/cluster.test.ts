@@ -7,6 +7,7 @@ import { kafkaMetadata } from '../../../../src/kafka/checks/metadata.js';
 import { kafkaRegistered } from '../../../../src/kafka/checks/registered.js';
 import { stagingConfigsOf } from '../../../../src/model/queries/topics.js';
 import { kafkaTopics } from '../../../../src/kafka/checks/topics.js';
+import { impactOfFinding } from '../../../../src/model/checks/check.js';
 import type { Check, CheckReport } from '../../../../src/model/check.js';
 import type { BrokerMetadata, PartitionState, ClusterMetadata, ProduceConsumeResult } from '../../../../src/model/observed.js';
 import type { ResolvedCluster } from '../../../../src/model/resolved.js';
@@ -166,6 +167,14 @@ describe('kafka.topics', () => {
     expect(brief(found({ partitions: partitions.map((one) => ({ ...one, replicas: one.replicas.slice(0, 2) })) }))).toEqual(['warn t']);
     const declared = resolvedCluster({ topics: [topic('t', 3, 3, { 'retention.ms': '7' })] });
     expect(judge(kafkaTopics, { topics: clusterMetadata.topics }, declared)[0]?.message).toContain('retention.ms is unset, expected 7');
+  });
+
+  it.each([
+    [{ 'max.message.bytes': '10' }, 'writes-may-fail'],
+    [{ 'cleanup.policy': 'compact' }, 'writes-may-fail'],
+    [{ 'max.message.bytes': '5000000' }, null],
+  ])('tells what the undeclared config %j means for clients', (config, impact) => {
+    expect(found({ config }).map((report) => impactOfFinding(kafkaTopics, report))).toEqual([impact]);
   });
 
   it('only warns of a missing probe topic', () => {

@@ -21,6 +21,8 @@ import java.util.stream.Collectors;
 final class ChildProgram implements Workload {
   private static final int STOP_SECONDS = 30;
   private static final long READY_TO_PROVEN_MS = 48_000;
+  /** A program that ends later may be a service that has hidden its failure. */
+  private static final long SHORT_RUN_MS = 60_000;
   private static final long OUTPUT_MS = 2000;
   /** A backup suspends the program while it copies its files. */
   private static final long SUSPENDED_MS = 20_000;
@@ -32,6 +34,7 @@ final class ChildProgram implements Workload {
   private final RollingLog log;
   private final Assignment assignment;
   private final Versions versions;
+  private final boolean wasProvenBefore;
   private final Path scratch = Paths.get(System.getProperty("java.io.tmpdir"));
   /** These three are null without `ready`. */
   private final ReadinessProbe probe;
@@ -53,6 +56,7 @@ final class ChildProgram implements Workload {
     this.log = log;
     this.assignment = assignment;
     this.versions = versions;
+    wasProvenBefore = versions.wasProven();
     String port = settings.get("ready.port");
     probe = port.isEmpty() ? null : new ReadinessProbe(Integer.parseInt(port), settings.get("ready.path"), settings.get("address"));
     readiness = probe == null ? null : new Readiness(settings.runFile("unready"), versions.current());
@@ -185,6 +189,7 @@ final class ChildProgram implements Workload {
   @Override
   public void describe(Json state) {
     if (Files.exists(settings.runFile("leftover"))) state.raw("hasLeftProcesses", "true");
+    if (wasProvenBefore || Launcher.workingMs() >= SHORT_RUN_MS) state.raw("hasRunLong", "true");
     String problem = probe == null || !isRunning() ? null : readiness.problem();
     if (problem != null) {
       state.put("reason", problem).put("unreadyMs", Launcher.workingMs() - readiness.sinceMs());
