@@ -67,8 +67,8 @@ function tests(bed: Bed, commit: string, isInterrupted: boolean): void {
   });
 
   it('replaces the workers, continues from their offsets, and fails back', async () => {
-    // The only broker of each cluster restarts for its new settings.
-    for (const { fams } of [west, east]) await fams.succeed('provision', '--allow', 'downtime');
+    // The only broker of each cluster restarts for its new settings. Before 0.8.0, the changelog asks for the standby first.
+    for (const { fams } of isInterrupted ? [west, east] : [east, west]) await fams.succeed('provision', '--allow', 'downtime');
     await produce(west);
     await expectEqualLogs(300);
     await waitUntil('a healthy pair', 180_000, async () => (await east.problems()) || true);
