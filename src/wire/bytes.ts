@@ -138,6 +138,8 @@ export class ByteReader {
   }
 }
 
+const MIN_UNCOPIED_BYTES = 64 << 10;
+
 export class ByteWriter {
   private readonly parts: Buffer[] = [];
 
@@ -216,6 +218,15 @@ export class ByteWriter {
     const frame = Buffer.concat([Buffer.alloc(4), ...this.parts]);
     frame.writeInt32BE(frame.length - 4);
     return frame;
+  }
+
+  /** Like `toFrame`, in pieces: a large last part, such as a message set, is not copied. */
+  toFramePieces(): readonly Buffer[] {
+    const last = this.parts.at(-1);
+    if (last === undefined || last.length < MIN_UNCOPIED_BYTES) return [this.toFrame()];
+    const head = Buffer.concat([Buffer.alloc(4), ...this.parts.slice(0, -1)]);
+    head.writeInt32BE(head.length - 4 + last.length);
+    return [head, last];
   }
 
   private fixed(size: number, write: (part: Buffer) => void): this {

@@ -40,9 +40,9 @@ export interface KafkaRequest<T> {
 const CLIENT_ID = 'fams-ops';
 
 /** @returns the request with its size prefix */
-export function encodeKafkaRequest(correlationId: number, request: KafkaRequest<unknown>): Buffer {
+export function encodeKafkaRequest(correlationId: number, request: KafkaRequest<unknown>): readonly Buffer[] {
   const { api, version = 0 } = request;
   const writer = new ByteWriter().i16(api).i16(version).i32(correlationId).string16(CLIENT_ID);
   request.write(writer);
-  return writer.toFrame();
+  return writer.toFramePieces();
 }

@@ -36,7 +36,7 @@ export function sendRequests<T>(
   });
 }
 
-function exchange(stream: Duplex, decoder: FrameDecoder, requests: readonly Buffer[]): Promise<readonly Buffer[]> {
+function exchange(stream: Duplex, decoder: FrameDecoder, requests: readonly (readonly Buffer[])[]): Promise<readonly Buffer[]> {
   const frames: Buffer[] = [];
   return new Promise((resolve, reject) => {
     stream.on('data', (chunk: Buffer) => {
@@ -51,6 +51,6 @@ function exchange(stream: Duplex, decoder: FrameDecoder, requests: readonly Buff
     // A broker closes the connection on a request that it cannot parse, and when it stops or crashes.
     stream.once('end', () => reject(new Error('the broker closed the connection')));
     stream.once('close', () => reject(new Error('the connection was lost')));
-    stream.write(requests.length === 1 ? requests[0] : Buffer.concat(requests));
+    for (const piece of requests.length === 1 ? requests.flat() : [Buffer.concat(requests.flat())]) stream.write(piece);
   });
 }

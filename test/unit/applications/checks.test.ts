@@ -43,7 +43,7 @@ it.each<[string, Parameters<typeof problems>]>([
   ['a scheduled run that is starting', [{}, { state: 'starting', schedule: schedule(-60) }]],
   ['a finished one', [FINISHED, {}]],
   ['a long run that is meant to end', [FINISHED, { hasRunLong: true }, {}, { cluster: meantToEnd }]],
-  ['one that knows only some of the brokers', [{}, {}, {}, { brokers: `gone:9096,${HOSTS[0]}:9096` }]],
+  ['one that knows only some of the brokers', [{}, {}, {}, { brokers: `gone:9094,${HOSTS[0]}:9094` }]],
   ['one that waits for its trigger', [{}, {}, { intervalMs: 600_000, waitingSince: ago(500) }]],
   ['one that waits for minOffsetsPerTrigger', [{}, {}, { maxDelayMs: 900_000, waitingSince: ago(500) }]],
   ['one that has recovered from crashes', [{ restarts: 5 }, {}]],

@@ -63,9 +63,18 @@ export async function fetchMessageBatches(leaders: LeaderRouter, context: Reques
   return { batches, next, end };
 }
 
+/** The memory of message sets that a broker has answered. New memory for each would cost page faults and garbage collections. */
+const spareMemory: ArrayBufferLike[] = [];
+const MIN_MEMORY_BYTES = 2 << 20;
+
+function allocate(bytes: number): Buffer {
+  const spare = spareMemory.pop();
+  return spare !== undefined && spare.byteLength >= bytes ? Buffer.from(spare) : Buffer.allocUnsafeSlow(Math.max(bytes, MIN_MEMORY_BYTES));
+}
+
 function messageSetOf(batch: Buffer): Buffer {
   const records = new RecordCursor(batch);
-  const writer = new MessageSetWriter(records.count, records.view.byteLength);
+  const writer = new MessageSetWriter(records.count, records.view.byteLength, allocate);
   while (records.advance()) {
     const content = records.locateContent();
     if (content.hasHeaders) throw new BatchRejectedError('Kafka 0.8 cannot store record headers');
@@ -94,7 +103,8 @@ function produceErrorOf({ error, offset }: ProduceResponse, leader: number): Err
 }
 
 async function produceBatch(leaders: LeaderRouter, context: RequestContext, id: PartitionId, batch: Buffer): Promise<number> {
-  const request = produceRequest(id.topic, id.partition, messageSetOf(batch), context.deadlineMs / 2);
+  const messageSet = messageSetOf(batch);
+  const request = produceRequest(id.topic, id.partition, messageSet, context.deadlineMs / 2);
   let connectedTo: number | undefined;
   const send = async (): Promise<{ readonly response: ProduceResponse; readonly leader: number }> => {
     const leader = await leaders.leaderOf(id);
@@ -112,6 +122,7 @@ async function produceBatch(leaders: LeaderRouter, context: RequestContext, id: 
       ? new BatchNotWrittenError(message, { cause })
       : new UnacknowledgedBatchError(message, connectedTo, { cause });
   });
+  spareMemory.push(messageSet.buffer);
   if (response.error !== 0) throw produceErrorOf(response, leader);
   return response.offset;
 }

@@ -175,8 +175,8 @@ export class MessageSetWriter {
   private at = 0;
 
   /** @param contentBytes at least the total size of the keys and values */
-  constructor(messageCount: number, contentBytes: number) {
-    this.set = Buffer.allocUnsafe(messageCount * (LOG_OVERHEAD + MIN_MESSAGE_BYTES) + contentBytes);
+  constructor(messageCount: number, contentBytes: number, allocate = (bytes: number): Buffer => Buffer.allocUnsafe(bytes)) {
+    this.set = allocate(messageCount * (LOG_OVERHEAD + MIN_MESSAGE_BYTES) + contentBytes);
     this.view = viewOf(this.set);
   }
 

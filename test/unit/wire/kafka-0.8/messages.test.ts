@@ -40,7 +40,7 @@ describe('Metadata of Kafka 0.8.2.1', () => {
   });
 
   test('requests all topics with an empty list', () => {
-    const reader = new ByteReader(encodeKafkaRequest(5, allTopicsMetadataRequest), 4);
+    const reader = new ByteReader(Buffer.concat(encodeKafkaRequest(5, allTopicsMetadataRequest)), 4);
     expect(readHeader(reader)).toEqual({ api: 3, version: 0, correlationId: 5 });
     expect([reader.i32(), reader.remaining]).toEqual([0, 0]);
   });
