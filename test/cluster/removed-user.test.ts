@@ -82,7 +82,9 @@ describeCluster('a removed user', options, ({ bed, fams }) => {
     expect((await lost()).map(({ target }) => target).toSorted()).toEqual(['user report', 'user shop']);
     // A running broker would be restarted for the configs of this release, which alone brings all passwords back.
     await release.succeed('stop', '--allow', 'downtime');
-    expect((await fams.run('provision')).result.warnings).toBeUndefined();
+    const { warnings = [] } = (await fams.run('provision')).result;
+    // The new defaults affect clients.
+    expect(warnings.filter(({ kind }) => kind !== 'affects-clients')).toEqual([]);
     expect(await writers()).toEqual(['shop']);
     expect((await lost()).map(({ commands }) => commands[0]?.argv.slice(1))).toEqual([RESTART]);
     await fams.succeed(...RESTART);
