@@ -29,6 +29,15 @@ test('every field is read back as it was written', () => {
   );
 });
 
+test('the pieces of a frame are the frame', () => {
+  fc.assert(
+    fc.property(fc.array(field), fc.nat(200_000), (fields, size) => {
+      const writer = new ByteWriter().list(fields, write).bytes32(Buffer.alloc(size, 7));
+      expect(Buffer.concat(writer.toFramePieces()).equals(writer.toFrame())).toBe(true);
+    }),
+  );
+});
+
 test('a truncated string is rejected', () => {
   const bytes = new ByteWriter().string16('broker').toBuffer();
   expect(() => new ByteReader(bytes.subarray(0, -1)).string16()).toThrow(MalformedDataError);
