@@ -51,7 +51,7 @@ describeCluster(
         ],
       });
       await fams.succeed('provision');
-      await fams.succeed('launch');
+      await fams.succeed('launch', '--yes');
       expect(await problems()).toEqual([OLD]);
     });
 
