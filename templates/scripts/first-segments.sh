@@ -4,7 +4,7 @@
 #   deleted PATH           each segment that the broker has open under its own name, although it is gone. Kafka renames one before deleting it.
 #   lost PATH              each such segment that process.sh has marked, unless it is back
 #   removed PATH OFFSET    each replica directory that a stopped broker had flushed up to OFFSET, and that somebody else has removed
-#   recreated REPLICA OFFSET TIME   each such directory that a start has found missing; see supervise.sh
+#   recreated REPLICA OFFSET TIMES  each such directory that a start has found missing; see supervise.sh
 #   purged REPLICA OFFSET  the log start offset, if Kafka has moved it beyond the base of the oldest segment
 #   trimmed REPLICA BASE   the oldest segment that segments-delete.sh has kept
 # requires: nothing

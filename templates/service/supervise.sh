@@ -8,7 +8,7 @@
 # - COMPONENT.waits: written by a child that must wait before it starts the service; contains the reason and is removed afterwards
 # - COMPONENT.finished: an application has exited with 0, and stays stopped until it is started or changed
 # - COMPONENT.succeeded: a run of a scheduled application has exited with 0
-# - kafka.removed: REPLICA OFFSET TIME for each replica whose directory was missing at a start
+# - kafka.removed: REPLICA OFFSET TIME LAST_RUN for each replica whose directory was missing at a start
 # - COMPONENT.events: the starts and exits of the service, for the cluster history
 set -u
 umask 022
@@ -87,7 +87,7 @@ note_removed_replicas() {
       [ "${offset:-0}" != 0 ] && [ ! -d "$data_dir/$topic-$partition" ] || continue
       # shellcheck disable=SC3013 # dash, bash and busybox all know -nt
       [ "$run.trimmed" -nt "$flushed" ] && grep -qxF -e "$topic-$partition nothing" "$run.trimmed" ||
-        echo "$topic-$partition $offset $(date +%s)" >>"$run.removed"
+        echo "$topic-$partition $offset $(date +%s) $(stat -c %Y "$data_dir/replication-offset-checkpoint")" >>"$run.removed"
     done <"$flushed"
   done
 } 2>/dev/null

@@ -15,8 +15,8 @@ import { listSegments, readBrokerListing, type BrokerListing, type Hosts, type R
 
 type Partition = PartitionId & PartitionState;
 
-/** The brokers of one `start` begin within this time. */
-const AT_ONCE_MS = 30_000;
+/** No broker copies anything this soon after its start. */
+const BROKER_START_MS = 3000;
 
 /** A replica whose files begin after those of an in-sync peer. Replicas roll and expire their segments independently, so that is common. */
 export interface LateStart extends IncompleteReplica {
@@ -229,14 +229,14 @@ export function irrecoverableAmong(listings: readonly BrokerListing[], metadata:
   });
 }
 
-/** A repair deletes the directory of one replica, which is then copied again. So only a removal from all brokers at once counts. */
+/** A repair deletes the directory of one replica, which is then copied again. So it counts only if no broker has come back before the last one stopped. */
 export function emptiedAmong(listings: readonly BrokerListing[], metadata: ClusterMetadata): readonly IncompleteReplica[] {
   return activePartitions(metadata).flatMap((state) => {
     const removals = replicasOf(state, listings).flatMap(({ recreated, broker, host, dir }) =>
       recreated === undefined ? [] : [{ broker, host, dir, ...recreated }],
     );
-    const times = removals.map(({ atMs }) => atMs);
-    if (removals.length < state.replicas.length || Math.max(...times) - Math.min(...times) > AT_ONCE_MS) return [];
+    const copyingMs = Math.max(...removals.map(({ downSinceMs }) => downSinceMs)) - Math.min(...removals.map(({ atMs }) => atMs));
+    if (removals.length < state.replicas.length || copyingMs > BROKER_START_MS) return [];
     const { topic, partition } = state;
     return removals.slice(0, 1).map(({ broker, host, dir, to }) => ({ topic, partition, broker, host, dir, from: 0, to, sources: [] }));
   });

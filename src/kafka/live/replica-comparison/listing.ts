@@ -33,7 +33,7 @@ export interface ReplicaListing {
   /** The recovery point of a replica whose whole directory is gone from a stopped broker. */
   readonly removedTo?: number;
   /** The same, once a start has created the directory again. */
-  readonly recreated?: { readonly to: number; readonly atMs: number };
+  readonly recreated?: { readonly to: number; readonly atMs: number; readonly downSinceMs: number };
 }
 
 export interface BrokerListing {
@@ -71,9 +71,13 @@ export function parseListing(text: string): BrokerListing['replicas'] {
   for (const [, dir = '', name = '', offset] of text.matchAll(/^removed (.*\/([\w.-]+-\d+)) (\d+)$/gm))
     if (!replicas.has(name))
       replicas.set(name, { dir, first: null, isTrimmed: false, logStart: null, deleted: null, removedTo: Number(offset) });
-  for (const [, name = '', offset, seconds] of text.matchAll(/^recreated (\S+) (\d+) (\d+)$/gm)) {
+  for (const [, name = '', offset, seconds, lastRun = seconds] of text.matchAll(/^recreated (\S+) (\d+) (\d+)(?: (\d+))?/gm)) {
     const known = replicas.get(name);
-    if (known !== undefined) replicas.set(name, { ...known, recreated: { to: Number(offset), atMs: Number(seconds) * 1000 } });
+    if (known !== undefined)
+      replicas.set(name, {
+        ...known,
+        recreated: { to: Number(offset), atMs: Number(seconds) * 1000, downSinceMs: Number(lastRun) * 1000 },
+      });
   }
   return replicas;
 }

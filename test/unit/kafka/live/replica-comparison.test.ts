@@ -135,12 +135,14 @@ describe('a segment that was marked as lost', () => {
     expect([brokersOf(late), brokersOf(late, listingOf(2, 0)), brokersOf(late, open)]).toEqual([[], [], []]);
   });
 
-  it('has emptied its partition only if all replicas were removed at once', () => {
-    const endsOf = (...seconds: readonly number[]): readonly (number | null)[] => {
-      const listings = BROKERS.map((id) => listingOf(id, 0, id < seconds.length ? `recreated t-0 150 ${String(seconds[id])}\n` : ''));
-      return emptiedAmong(listings, metadataWith({})).map(({ to }) => to);
-    };
-    expect([endsOf(10, 12, 11), endsOf(10, 12), endsOf(10, 200, 400)]).toEqual([[150], [], []]);
+  it.each([
+    ['a start of all brokers', ['10 5', '12 6', '11 5'], [150]],
+    ['starts that are minutes apart', ['10 5', '200 6', '400 5'], [150]],
+    ['a removal from two of three', ['10 5', '12 6'], []],
+    ['quick repairs of one broker after another', ['10 9', '19 18', '28 27'], []],
+  ])('tells whether its partition is empty after %s', (_, times, ends) => {
+    const listings = BROKERS.map((id) => listingOf(id, 0, id < times.length ? `recreated t-0 150 ${String(times[id])}\n` : ''));
+    expect(emptiedAmong(listings, metadataWith({})).map(({ to }) => to)).toEqual(ends);
   });
 
   it('is not copied again from a leader that has lost records too', async () => {
