@@ -41,7 +41,7 @@ describeCluster("the article's applications on Kafka 0.8.2.1", { hosts: 1, inven
       ],
     });
   const log = async (): Promise<string> => (await fams.succeed('logs', 'popularity')).result.lines.map(({ line }) => line).join('\n');
-  const ranks = (page: string) => expect.poll(log, { timeout: 180_000, interval: 2000 }).toMatch(new RegExp(`^\\(${page},\\d`, 'm'));
+  const ranks = (page: string) => expect.poll(log, { timeout: 180_000, interval: 2000 }).toMatch(new RegExp(`^\\S+Z \\(${page},\\d`, 'm'));
   const pidOf = async (component: string) => (await fams.succeed('status')).result.services.find((one) => one.component === component)?.pid;
 
   it('run in one JVM each, without a Spark master', async () => {
