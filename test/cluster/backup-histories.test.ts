@@ -116,8 +116,8 @@ describeGenerations('histories of a topic', options, ({ bed, generation, fams, f
     await kcat.produce(topic, records);
     await backUp(topic);
     await deleteTopic(topic);
-    // The first provision after that of 0.5.0 restarts the only Kafka 4 broker, for the settings that 0.9.0 adds.
-    const provision = isKafka4 ? ['provision', '--yes', '--allow', 'downtime'] : ['provision'];
+    // The first provision after that of 0.5.0 restarts the only broker, for the settings that later releases add.
+    const provision = ['provision', '--yes', '--allow', 'downtime'];
     for (const step of [provision, [...restore, '--staging'], restore]) {
       await fams.succeed(...step);
       expect(added(await backUp(topic))).toBe(0);
