@@ -97,7 +97,8 @@ describeCluster(
       writeBesideInventory(fams, 'ranking.py', readFileSync(join(EXAMPLES, 'ranking.py'), 'utf8'));
       await fams.writeInventory({
         applications: [
-          { name: 'views', type: 'java', file: jar, args: ['views', 200], user: 'etl', memory: '64m' },
+          // On a busy machine it runs for more than a minute, and verify would then report its end.
+          { name: 'views', type: 'java', file: jar, args: ['views', 200], user: 'etl', memory: '64m', restart: 'on-failure' },
           { name: 'ranking', file: 'ranking.py', args: ['views', 'rankings', '10 seconds', '5 seconds'], user: 'etl' },
         ],
       });
