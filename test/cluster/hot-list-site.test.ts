@@ -54,9 +54,10 @@ const options = (generation: StreamingGeneration): ClusterOptions => ({
   },
 });
 
+/** From a private address, as nginx's requests are. A public one would take their pages off the published list. */
 function logLine(path: string, time = new Date()): string {
   const [, day, month, year, clock] = time.toUTCString().split(' ');
-  return `2001:db8::7 - - [${[day, month, year].join('/')}:${clock ?? ''} +0000] "GET ${path} HTTP/2.0" 200 9 "-" "Mozilla/5.0 (a, b; c, d; e, f; g)"`;
+  return `fd00::7 - - [${[day, month, year].join('/')}:${clock ?? ''} +0000] "GET ${path} HTTP/2.0" 200 9 "-" "Mozilla/5.0 (a, b; c, d; e, f; g)"`;
 }
 
 describeGenerations('the hot list of a site', options, ({ bed, generation, fams, faults, kcat, stream }) => {
