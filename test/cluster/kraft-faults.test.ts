@@ -142,7 +142,7 @@ describeCluster('Kafka 4 failures', { hosts: 4, generation: KAFKA_4, inventory, 
     await fams.succeed('provision');
     await kcatOn(1, 2, 4).produce('last', records(0, 100));
     await fams.succeed('stop', 'kafka', '--limit', bed.address(1));
-    await fams.succeed('stop', 'kafka', '--limit', bed.address(2));
+    await fams.succeed('stop', 'kafka', '--limit', bed.address(2), '--allow', 'min-isr');
     await kcatOn(4).produce('last', records(100, 120));
     await bed.kill(4);
     await fams.run('start', 'kafka');
