@@ -69,7 +69,7 @@ describe.skipIf(process.platform !== 'linux')('expired certificates', () => {
     // The supervisors restart the services with the expired certificates.
     for (const { pid } of services as readonly { readonly pid: number | null }[]) if (pid !== null) process.kill(pid, 'SIGKILL');
     const { stdout } = await run('verify', '--fast');
-    expect(stdout).toMatch(/^crit +kafka\.certificates .*\n* *its certificate expired on .*, so the nodes reject each other/);
+    expect(stdout).toMatch(/^trial: .+\ncrit +kafka\.certificates .*\n* *its certificate expired on .*, so the nodes reject each other/);
     expect(stdout).toMatch(/^Next: fams-ops provision --allow downtime -i trial\.yaml$/m);
     const refused = await run('provision', '--json');
     expect([refused.code, parseDocument(refused).error?.code], refused.stdout).toEqual([5, 'RISK_REFUSED']);
