@@ -91,7 +91,7 @@ describeCluster('moved data directories', { hosts: 3, inventory, deploy: 'nothin
     await fams.writeInventory(THIRD_MOVED);
     const [, , what] = refusalOf(await fams.run('provision'));
     expect(what).toContain('is running with its data in /home/fams/kafka-logs');
-    await fams.succeed('stop', 'kafka', '--limit', '192.168.1.3');
+    await fams.succeed('stop', 'kafka', '--limit', '192.168.1.3', '--yes');
     expect(refusalOf(await fams.run('provision'))[2]).toContain('has its data in /home/fams/kafka-logs');
     await bed.user(3, ['sh', '-c', `mkdir -p /home/fams/disk1 && mv ${FIRST} ${MOVED}`]);
     await fams.succeed('provision');
@@ -113,7 +113,7 @@ describeCluster('moved data directories', { hosts: 3, inventory, deploy: 'nothin
   });
 
   it('an empty directory replaces a lost one only after the user runs the suggested command', async () => {
-    await fams.succeed('stop', 'kafka', '--limit', '192.168.1.3');
+    await fams.succeed('stop', 'kafka', '--limit', '192.168.1.3', '--yes');
     await bed.user(3, ['mv', SECOND, `${SECOND}.away`]);
     const run = await fams.run('provision');
     expect(refusalOf(run)[1]).toBe('DATA_REFUSED');
