@@ -12,10 +12,13 @@ import { FEATURE_CONNECTORS } from '../model/feature-connectors.js';
 /** The keys whose values are plugin classes. */
 const CLASS_KEY = /^(connector\.class|(key|value|header)\.converter|(transforms|predicates)\.[^.]+\.type)$/;
 
+/** Every worker has these, without a plugin. */
+const BUILT_IN_PACKAGE = /^(org\.apache\.kafka|fams\.connect)\./;
+
 /** The keys that name a class of which it is certain that neither Connect nor a plugin has it. */
 const keysWithUnknownClass = (config: ConnectorConfig, classes: readonly string[]): readonly string[] =>
   Object.entries(config).flatMap(([key, value]) => {
-    const mayBeBuiltIn = key !== 'connector.class' && (!value.includes('.') || value.startsWith('org.apache.kafka.'));
+    const mayBeBuiltIn = key !== 'connector.class' && (!value.includes('.') || BUILT_IN_PACKAGE.test(value));
     const isKnown = [...BUILT_IN_CONNECTORS, ...FEATURE_CONNECTORS.flatMap(({ className }) => className ?? []), ...classes].some((name) =>
       isNameOf(value, name),
     );

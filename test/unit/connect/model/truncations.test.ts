@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { connectorPrincipals } from '../../../../src/features/connect/model/principals.js';
 import type { ConnectorConfig } from '../../../../src/features/connect/model/settings.js';
 import { reviewChanges } from '../../../../src/features/connect/plan/changes.js';
+import { unknownClassErrors } from '../../../../src/features/connect/plan/config-errors.js';
 import { clusterWith, deployedFrom, mysqlSource, postgresSource, sink } from '../../../support/connect/connect-inventory.js';
 
 const JDBC = { 'connector.class': 'io.debezium.connector.jdbc.JdbcSinkConnector', topics: 'db.public.orders', 'delete.enabled': 'true' };
@@ -31,6 +32,12 @@ it.each([
   [{ 'skipped.operations': 't' }, JDBC, 'unchanged', 'unchanged'],
 ])('a source with %j and a sink with %j: %s, %s', (source, ofSink, ...expected) => {
   expect(configsOf(source, ofSink).map(handlingIn)).toEqual(expected);
+});
+
+it('asks for no plugin of fams-ops when a source leaves the inventory', () => {
+  const deployed = deployedFrom(clusterWith([postgresSource('a', {})]));
+  const classes = deployed.flatMap(({ config }) => config['connector.class'] ?? []);
+  expect([classes, []].map((known) => unknownClassErrors(clusterWith([]), deployed, known).length)).toEqual([0, 1]);
 });
 
 it("keeps the connector's own transformations and values, and null", () => {
