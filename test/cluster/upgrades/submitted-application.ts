@@ -49,11 +49,12 @@ const tests: Scenario['tests'] = ({ bed, fams }, upgrade) => {
     const before = await upgrade.kafkaProcesses();
     const plan = await fams.run('plan');
     const kinds = plan.result.actions.map(({ kind }) => kind).filter((kind) => kind !== 'file' && kind !== 'disk-reserve');
-    expect(kinds.toSorted()).toEqual(
-      before.map((line) => (line.includes(' kafka ') ? 'service-restart' : 'service-supervisor')).toSorted(),
-    );
+    const ofServices = before.map((line) => (line.includes(' kafka ') ? 'service-restart' : 'service-supervisor'));
+    expect(kinds.toSorted()).toEqual(['elect', ...ofServices.toSorted()]);
     expect(plan.result.notes.join()).toContain('were written by an earlier fams-ops release');
-    expect(await upgrade.provision([])).toBe(plan.result.changes);
+    // The election changes nothing if Kafka has just moved the leaders back by itself.
+    const done = (await upgrade.provision([])).filter(({ kind, outcome }) => outcome === 'changed' || kind === 'elect');
+    expect(done).toHaveLength(plan.result.changes);
     expect(await new OffsetSamplers(bed, HOSTS).running()).toHaveLength(3);
     await upgrade.expectRecords();
   });

@@ -1,6 +1,7 @@
 // The steps that the upgrades from all releases share.
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
+import type { ActionReport } from '../../../src/model/plan/action.js';
 import { describeCluster, describeGenerations, type ClusterOptions, type TestCluster } from '../../support/bed/cluster-fixture.js';
 import { Fams, LATE_BATCHES } from '../../support/bed/fams.js';
 import { hostsWith, STREAMING_ROLES } from '../../support/bed/inventory.js';
@@ -70,20 +71,20 @@ export class Upgrade {
   /**
    * Expects `provision` to plan and make exactly the restarts of the table, and to leave nothing to do.
    * @param risk what a restart needs on fewer than three hosts
-   * @returns the number of changes
+   * @returns the actions of the run
    */
-  async provision(warnings: readonly string[], risk?: 'downtime' | 'min-isr'): Promise<number> {
+  async provision(warnings: readonly string[], risk?: 'downtime' | 'min-isr'): Promise<readonly ActionReport[]> {
     const { fams } = this.cluster;
     const before = await this.kafkaProcesses();
     const expected = this.restarts.flatMap((component) => before.filter((line) => line.split(' ')[1] === component));
     const planned = (await fams.run('plan')).result.actions.filter(({ kind }) => kind === 'service-restart');
     expect(planned.map(({ component }) => component)).toEqual(expected.map((line) => line.split(' ')[1]));
     const allow = risk === undefined ? [] : ['--allow', risk];
-    const { changes } = (await fams.succeedDespite(warnings, 'provision', ...allow)).result;
+    const { actions } = (await fams.succeedDespite(warnings, 'provision', ...allow)).result;
     const after = await this.kafkaProcesses();
     expect(before.filter((line) => !after.includes(line)).toSorted()).toEqual(expected.toSorted());
     expect((await fams.run('plan')).result.actions).toEqual([]);
-    return changes;
+    return actions;
   }
 
   /** Compares the calculator's totals with kcat's count. The producer must have stopped. @returns the calculator's epoch */
