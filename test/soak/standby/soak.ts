@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { checkTotals, expectNewTotals, installPython, lastBatchOn, writeScript } from '../application/application.js';
+import { APPLICATION } from '../application/inventory.js';
 import { expectService, writeSoakService } from '../application/service.js';
 import { checkMirroredLog, checkMovedGroup, describeAnomaly, type NumberedRecord } from '../checker.js';
 import { describeResult, hasSucceeded, type CommandResult } from '../cli.js';
@@ -30,10 +31,11 @@ const RECORD_PAUSE_MS = 250;
 /** How long the mirror gets for the last records. */
 const CATCH_UP = { reads: 6, pauseMs: 20_000 };
 
-const failoverSchema = z.object({ applications: z.array(z.object({ isCarried: z.boolean() })) });
+const failoverSchema = z.object({ applications: z.array(z.object({ name: z.string(), isCarried: z.boolean() })) });
 
+/** The service has no files, so it is never carried. */
 const hasLeftCheckpoint = ({ result }: CommandResult): boolean =>
-  failoverSchema.safeParse(result).data?.applications.some(({ isCarried }) => !isCarried) === true;
+  failoverSchema.safeParse(result).data?.applications.some(({ name, isCarried }) => name === APPLICATION && !isCarried) === true;
 
 type PairOptions = PairScheduleOptions & RunOptions;
 
