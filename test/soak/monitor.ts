@@ -22,7 +22,7 @@ const SAMPLE_MS = 10_000;
 type Action = (site: Site, host: number) => Promise<unknown>;
 
 const LASTING_FAULTS = {
-  'power off': [({ bed }, host) => bed.kill(host), ({ bed }, host) => bed.boot(host)],
+  'power off': [({ bed }, host) => bed.powerCut(host), ({ bed }, host) => bed.boot(host)],
   disconnect: [({ bed }, host) => bed.cut(host), ({ bed }, host) => bed.heal(host)],
   'freeze the broker of': [
     (site, host) => signal(site, host, 'STOP', SERVICE_PATTERNS.broker),

@@ -135,5 +135,7 @@ export class Site implements SoakBed {
       await this.hosts.root(host, ['loginctl', 'enable-linger', 'fams']);
       return true;
     });
+    // A power cut must not undo it.
+    await this.hosts.root(host, ['sync', '-f', '/']);
   }
 }

@@ -26,7 +26,9 @@ export async function installPython({ bed }: Site, host: number): Promise<void> 
     stripFinalNewline: false,
     timeout: INSTALL_MS,
   });
-  const { code, stderr } = await bed.exec(host, ['tar', '-x', '-C', '/'], { input: archive.stdout, timeoutMs: INSTALL_MS });
+  // A power cut must not undo it.
+  const unpack = ['sh', '-c', 'tar -x -C / && sync -f /'];
+  const { code, stderr } = await bed.exec(host, unpack, { input: archive.stdout, timeoutMs: INSTALL_MS });
   if (code !== 0) throw new Error(`installing Python on host ${host}: ${stderr}`);
 }
 

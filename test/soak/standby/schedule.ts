@@ -30,7 +30,9 @@ export function* pairStepsOf({ seed, operations, faults }: PairScheduleOptions):
     const [{ name, side }, faultName] = [choices.next().value, faultNames.next().value];
     const operation = PAIR_OPERATIONS[name](state, side, random);
     const { command, line } = pickLine(operation.commands, random);
-    const fault = FAULTS[faultName](pickTarget(random.pick(SIDES), random), random);
+    const struck = random.pick(SIDES);
+    const lacksReplica = name === 'replace' && struck === side;
+    const fault = FAULTS[faultName]({ ...pickTarget(struck, random), lacksReplica }, random);
     const moment = momentAt(operation.commands.indexOf(command), line, random);
     state = operation.state;
     yield { operation: { ...operation, name }, fault: { ...fault, name: faultName }, moment };
