@@ -13,7 +13,7 @@ export const PROBE = 'fams-ops-probe';
 const start = (scene: FaultContext, component: Component, host: number) =>
   scene.fams.succeed('start', component, '--limit', scene.bed.address(host));
 const stop = (scene: FaultContext, component: Component, host: number) =>
-  scene.fams.succeed('stop', component, '--limit', scene.bed.address(host));
+  scene.fams.succeed('stop', component, '--limit', scene.bed.address(host), '--yes');
 
 async function deleteTopic(faults: Faults, topic: string): Promise<void> {
   await faults.topics(1, '--delete', '--topic', topic);
