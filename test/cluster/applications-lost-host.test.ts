@@ -93,6 +93,16 @@ describeGenerations('programs on a lost host', options, ({ bed, fams, kcat, faul
     expect(await faults.run(2, ['cat', STATE])).toBe('start\n');
   });
 
+  it('are held if their host goes back to a snapshot, until that is accepted', async () => {
+    const lastRun = '/home/fams/.fams-ops/fams/run/app-billing.last-run';
+    const poll = { timeout: 90_000, interval: 2000 };
+    await expect.poll(async () => (await bed.exec(2, ['test', '-e', lastRun])).code, poll).toBe(0);
+    await faults.run(2, ['sh', '-c', 'echo 1700000000 >"$0"', lastRun]);
+    await expect.poll(states, poll).toEqual(['billing crit held', 'mailer ok running']);
+    await faults.run(2, ['rm', lastRun]);
+    await expect.poll(states, poll).toEqual(['billing ok running', 'mailer ok running']);
+  });
+
   it('are missed on a cluster that was restored, also without state', async () => {
     await fams.succeed('destroy', '--data', '--confirm', 'fams');
     await fams.succeed('provision');

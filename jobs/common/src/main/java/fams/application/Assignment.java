@@ -21,6 +21,12 @@ interface Assignment {
 
   void setStateMarker(boolean hasState) throws Hold;
 
+  /** See {@link LastRun}. In seconds since the epoch; 0 if the marker has none. */
+  long lastRun() throws Hold;
+
+  /** Also marks the application as having state. */
+  void setLastRun(long seconds) throws Hold;
+
   /** Whether the application's own consumer group has members. False where Kafka cannot tell. */
   default boolean hasConsumers() throws Hold {
     return false;

@@ -131,11 +131,17 @@ final class Checkpoint {
     if (hasFiles ? noted == null : "kept".equals(noted)) replaceSection(FILES, Collections.singletonMap("", hasFiles ? "kept" : "transient"));
   }
 
-  /** Call it only while the program is not running. */
-  void requireFiles(boolean hasFiles) throws Hold, IOException {
+  /** Whether the record is that of a start on this host. */
+  boolean wasLastUsedHere() throws IOException {
+    Properties found = read();
+    return found != null && found.containsKey("start") && host.equals(found.getProperty("host"));
+  }
+
+  /** Call it only while the program is not running. @param elsewhere a file that it has had outside its directories, or null */
+  void requireFiles(boolean hasFiles, String elsewhere) throws Hold, IOException {
     Properties found = read();
     if (!hasFiles && found != null && "kept".equals(found.getProperty(FILES)))
-      throw problem(Hold.Problem.MISSING, "and the working directory have no files any more");
+      throw problem(Hold.Problem.MISSING, "and the working directory have no files any more" + (elsewhere == null ? "" : ", and " + elsewhere + " is gone"));
   }
 
   boolean hasContent() {

@@ -19,6 +19,7 @@ final class Clearance {
   private final Generation generation;
   private final Checkpoint checkpoint;
   private final Heartbeat heartbeat;
+  private final LastRun lastRun;
   private final Workload workload;
   private final Variables variables;
   private final Semaphore wakeUp = new Semaphore(0);
@@ -33,6 +34,7 @@ final class Clearance {
     this.generation = launcher.generation;
     this.checkpoint = launcher.checkpoint;
     this.heartbeat = new Heartbeat(checkpoint, Heartbeat.INTERVAL_MS);
+    this.lastRun = new LastRun(settings.runFile("last-run"), checkpoint.location(), generation.assignment());
     this.workload = workload;
     this.variables = variables;
   }
@@ -83,7 +85,10 @@ final class Clearance {
   private boolean open(Assignment assignment, StateMarker marker) throws Hold, IOException {
     try {
       checkpoint.requireNoLostState(isCache() ? StateMarker.STATELESS : marker, !settings.usesSpark() && hasState());
-      if (guardsFiles()) checkpoint.requireFiles(hasKeptFiles());
+      if (guardsFiles()) {
+        checkpoint.requireFiles(hasKeptFiles(), launcher.fileElsewhere.lastKnown());
+        lastRun.requireLatest(checkpoint.wasLastUsedHere());
+      }
       return checkpoint.open(assignment.clusterId(), settings.usesSpark() && assignment.hasCommittedOffsets());
     } catch (Hold reason) {
       if (reason.cause != Hold.Cause.CHECKPOINT || !isCache() || settings.usesSpark()) throw reason;
@@ -121,20 +126,22 @@ final class Clearance {
     if (guardsFiles()) checkpoint.noteFiles(hasKeptFiles());
   }
 
-  /** Tells the cluster of the application's first state. */
+  /** Tells the cluster of the application's first state, and regularly that a plain program is still running with it. */
   void markState() throws Hold, IOException {
     noteFiles();
     String stateName = settings.stateName();
-    if (stateName.equals(markedName) || !hasState()) return;
-    generation.assignment().setStateMarker(true);
-    markedName = stateName;
+    if (!stateName.equals(markedName) && hasState()) {
+      generation.assignment().setStateMarker(true);
+      markedName = stateName;
+    }
+    if (guardsFiles() && stateName.equals(markedName)) lastRun.markIfDue();
   }
 
   /** Holds a scheduled application that loses its checkpoint between two runs. */
   void checkWhileWaiting() throws InterruptedException {
     try {
       checkpoint.requireOwnership();
-      if (guardsFiles()) checkpoint.requireFiles(hasKeptFiles());
+      if (guardsFiles()) checkpoint.requireFiles(hasKeptFiles(), null);
     } catch (Hold reason) {
       await();
     } catch (IOException | RuntimeException e) {

@@ -1,5 +1,6 @@
 package fams.application;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.regex.Pattern;
 final class FileElsewhere {
   /** In version.properties and version.sh: an absolute path that is a whole argument or variable, or follows an option. */
   private static final Pattern PATH = Pattern.compile("^(?:arg\\.\\d+|command\\.[1-9]\\d*|export (?!PATH|PYTHONPATH)\\w+)=(?:-[^=\\n]*=|')?(/[^'\\s]+)'?$", Pattern.MULTILINE);
+  private static final List<String> DATA_PARENTS = Arrays.asList("", "srv", "opt", "mnt", "data", "var/lib");
 
   /** Has the file's path. It outlasts the launcher, because each run of a scheduled program has a new one. */
   private final Path record;
@@ -21,8 +23,9 @@ final class FileElsewhere {
   private final List<Path> known = new ArrayList<>();
   private final NamedFiles named;
   private volatile String found;
+  private long writtenBytes;
 
-  FileElsewhere(LaunchSettings settings, Processes processes, Path home) throws IOException {
+  FileElsewhere(LaunchSettings settings, Processes processes, Path home, List<Path> sharedRoots) throws IOException {
     record = settings.runFile("elsewhere");
     this.processes = processes;
     // The parent of the run directory is the cluster's, with the code, the logs and the working directory.
@@ -30,9 +33,23 @@ final class FileElsewhere {
     known.addAll(settings.kafkaDirectories());
     List<Path> sources = Arrays.asList(settings.version().resolve("version.properties"), settings.version().resolve("version.sh"), settings.code());
     List<Path> roots = new ArrayList<>(Arrays.asList(home));
+    roots.addAll(sharedRoots);
     roots.addAll(pathsIn(LocalFiles.read(sources.get(0)) + "\n" + LocalFiles.read(sources.get(1))));
-    named = new NamedFiles(roots, known, sources);
+    named = new NamedFiles(roots, known, sources, settings.get("name"));
     found = LocalFiles.read(record);
+  }
+
+  /** The usual places for a service's data outside its home: /var/tmp, and the directories that this user was given. */
+  static List<Path> sharedRoots() {
+    Path system = Paths.get("/");
+    List<Path> roots = new ArrayList<>(Arrays.asList(system.resolve("var/tmp")));
+    for (String parent : DATA_PARENTS) {
+      File[] entries = system.resolve(parent).toFile().listFiles(File::isDirectory);
+      // Root may write everywhere.
+      if (entries == null || system.toFile().canWrite()) continue;
+      for (File entry : entries) if (entry.canWrite() && OpenFiles.mayHaveState(entry.toPath().resolve("file"))) roots.add(entry.toPath());
+    }
+    return roots;
   }
 
   static List<Path> pathsIn(String settings) {
@@ -48,14 +65,23 @@ final class FileElsewhere {
     return file != null && Files.exists(Paths.get(file)) ? file : null;
   }
 
+  /** Also if it is gone. */
+  String lastKnown() {
+    return found;
+  }
+
   synchronized void beforeStart() {
     named.remember();
   }
 
   synchronized void look() throws IOException {
     if (path() != null) return;
-    String open = OpenFiles.findOutside(known, processes.list());
-    Path file = open == null ? named.findWritten() : Paths.get(open);
+    List<Path> running = processes.list();
+    String open = OpenFiles.findOutside(known, running);
+    long before = writtenBytes;
+    writtenBytes = processes.writtenBytes(true);
+    // Linux has no figure for processes that have ended.
+    Path file = open == null ? named.findWritten(running.isEmpty() || writtenBytes != before) : Paths.get(open);
     if (file == null) return;
     found = file.toString();
     LocalFiles.replace(record, found, false);

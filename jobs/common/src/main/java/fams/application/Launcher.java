@@ -71,7 +71,7 @@ public final class Launcher {
     generation = new Generation(settings);
     checkpoint = new Checkpoint(generation.storageAt(settings.get("checkpoint")), settings.get("checkpoint"), settings.get("address"), settings.runFile("checkpoint"));
     processes = new Processes("FAMS_OPS_TRACEBACK=" + System.getenv("FAMS_OPS_TRACEBACK"), settings.usesSpark());
-    fileElsewhere = new FileElsewhere(settings, processes, Paths.get(System.getenv().getOrDefault("HOME", System.getProperty("user.home"))));
+    fileElsewhere = new FileElsewhere(settings, processes, Paths.get(System.getenv().getOrDefault("HOME", System.getProperty("user.home"))), FileElsewhere.sharedRoots());
     resources = new Resources(this, processes);
     workload = settings.usesSpark() ? generation.sparkWorkload(this) : new ChildProgram(settings, log, generation.assignment(), versions);
     variables = new Variables(settings, System.getenv());

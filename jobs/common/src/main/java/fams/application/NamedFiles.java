@@ -12,15 +12,14 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.zip.ZipInputStream;
 
 /**
  * Finds state that a plain program opens only briefly, such as ~/state.json. Without root, Linux does not tell who has written a file, so a
  * file is taken to be the program's if it changes while the program runs, and the program's code or settings have its name.
+ * A name may be put together, as in `NAME-orders-3.offset`, so its words are enough if the program has written to a disk meanwhile.
  */
 final class NamedFiles {
   /** For each root, nearest first, so that a large tree costs no more than a small one. */
@@ -32,11 +31,14 @@ final class NamedFiles {
   private final List<Path> roots;
   private final List<Path> known;
   private final List<Path> sources;
-  private final Set<Path> unnamed = new HashSet<>();
+  private final String application;
+  /** The files that the code does not name; true once their words were searched for too. */
+  private final Map<Path, Boolean> unnamed = new HashMap<>();
   private Map<Path, BasicFileAttributes> last = new HashMap<>();
 
   /** @param known the directories whose files are accounted for @param sources the program's code and settings */
-  NamedFiles(List<Path> roots, List<Path> known, List<Path> sources) {
+  NamedFiles(List<Path> roots, List<Path> known, List<Path> sources, String application) {
+    this.application = application;
     this.roots = roots;
     this.known = known;
     this.sources = sources;
@@ -48,20 +50,37 @@ final class NamedFiles {
   }
 
   /** @return a file that the program has written since the last call of either method, or null */
-  Path findWritten() {
+  Path findWritten(boolean hasWrittenToDisk) {
     Map<Path, BasicFileAttributes> before = last;
     remember();
     for (Map.Entry<Path, BasicFileAttributes> entry : last.entrySet()) {
       Path file = entry.getKey();
       try {
-        if (!isWritten(before.get(file), entry.getValue()) || unnamed.size() >= MAX_SEARCHES || unnamed.contains(file)) continue;
-        for (Path source : sources) if (hasText(source, spellingsOf(file))) return file;
-        unnamed.add(file);
+        if (!isWritten(before.get(file), entry.getValue()) || unnamed.size() >= MAX_SEARCHES || !Files.isWritable(file)) continue;
+        if (!unnamed.containsKey(file) && isInSources(spellingsOf(file))) return file;
+        boolean wasSearched = unnamed.getOrDefault(file, false);
+        if (hasWrittenToDisk && !wasSearched && hasWordsOf(file)) return file;
+        unnamed.put(file, wasSearched || hasWrittenToDisk);
       } catch (IOException | UncheckedIOException e) {
         // The file has been deleted, or belongs to another user.
       }
     }
     return null;
+  }
+
+  private boolean isInSources(List<String> spellings) throws IOException {
+    for (Path source : sources) if (hasText(source, spellings)) return true;
+    return false;
+  }
+
+  /** One word alone, such as `config`, proves nothing. Numbers, and the name of the application, come from elsewhere. */
+  private boolean hasWordsOf(Path file) throws IOException {
+    String name = file.getFileName().toString();
+    if (!name.matches("[^.].*\\.[A-Za-z]+")) return false;
+    int dot = name.lastIndexOf('.');
+    if (!isInSources(Arrays.asList(name.substring(dot)))) return false;
+    for (String word : name.substring(0, dot).replace(application, "").split("\\P{L}+")) if (!word.isEmpty() && !isInSources(Arrays.asList(word))) return false;
+    return true;
   }
 
   private Map<Path, BasicFileAttributes> list() {

@@ -90,13 +90,13 @@ public class CheckpointTest {
     Path dir = folder.newFolder().toPath();
     Checkpoint checkpoint = new Checkpoint(new DirectoryStorage(dir), dir.toString(), "a", folder.newFolder().toPath().resolve("stamp"));
     checkpoint.open("c", false);
-    checkpoint.requireFiles(false);
+    checkpoint.requireFiles(false, null);
     checkpoint.noteFiles(true);
-    checkpoint.requireFiles(true);
-    assertEquals(Hold.Problem.MISSING, assertThrows(Hold.class, () -> checkpoint.requireFiles(false)).problem);
+    checkpoint.requireFiles(true, null);
+    assertEquals(Hold.Problem.MISSING, assertThrows(Hold.class, () -> checkpoint.requireFiles(false, null)).problem);
     checkpoint.noteFiles(false);
     checkpoint.noteFiles(true);
-    checkpoint.requireFiles(false);
+    checkpoint.requireFiles(false, null);
   }
 
   @Test

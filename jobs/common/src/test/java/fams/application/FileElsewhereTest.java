@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.Before;
@@ -25,8 +26,8 @@ public class FileElsewhereTest {
   @Before
   public void install() throws IOException {
     home = folder.newFolder("home").toPath();
-    settings = Installation.in(folder.newFolder("cluster", "run"));
-    write(settings.code().resolve("main.py"), "open('state.json'); open('seen.txt'); open('job.log'); open('offset.txt'); open('~/count'); config");
+    settings = Installation.in(folder.newFolder("cluster", "run"), "name=billing");
+    write(settings.code().resolve("main.py"), "open('state.json'); open('seen.txt'); open('job.log'); open('offset.txt'); open('~/count'); config; f'{name}-orders-{partition}.cursor'");
   }
 
   private void write(Path file, String text) throws IOException {
@@ -35,7 +36,7 @@ public class FileElsewhereTest {
   }
 
   private FileElsewhere start() throws IOException {
-    FileElsewhere elsewhere = new FileElsewhere(settings, new Processes("NO_SUCH_VARIABLE=1", false), home);
+    FileElsewhere elsewhere = new FileElsewhere(settings, new Processes("NO_SUCH_VARIABLE=1", false), home, Arrays.asList(folder.getRoot().toPath().resolve("srv")));
     elsewhere.beforeStart();
     return elsewhere;
   }
@@ -60,6 +61,17 @@ public class FileElsewhereTest {
     assertFound(home.resolve("offset.txt"), "1\n");
     assertFound(home.resolve("seen.txt"), "1\n", "1\n2\n");
     assertFound(home.resolve("count"), "1");
+  }
+
+  @Test
+  public void findsANameThatIsPutTogether() throws IOException {
+    assertFound(home.resolve("billing-orders-3.cursor"), "1");
+    assertNull(foundAfter(home.resolve("mailer-orders-3.cursor"), "1"));
+  }
+
+  @Test
+  public void looksInTheSharedDirectories() throws IOException {
+    assertFound(folder.getRoot().toPath().resolve("srv/shop/state.json"), "{}");
   }
 
   @Test

@@ -67,13 +67,28 @@ final class ZnodeAssignment implements Assignment {
   @Override
   public StateMarker stateMarker() throws Hold {
     String value = read(markerPath()).value;
-    return value.isEmpty() ? StateMarker.UNKNOWN : Boolean.parseBoolean(value) ? StateMarker.STATEFUL : StateMarker.STATELESS;
+    return value.isEmpty() ? StateMarker.UNKNOWN : value.equals("false") ? StateMarker.STATELESS : StateMarker.STATEFUL;
   }
 
   @Override
   public void setStateMarker(boolean hasState) throws Hold {
+    writeMarker(Boolean.toString(hasState));
+  }
+
+  @Override
+  public long lastRun() throws Hold {
+    String value = read(markerPath()).value;
+    return value.matches("\\d+") ? Long.parseLong(value) : 0;
+  }
+
+  @Override
+  public void setLastRun(long seconds) throws Hold {
+    writeMarker(Long.toString(seconds));
+  }
+
+  private void writeMarker(String text) throws Hold {
     String markerPath = markerPath();
-    byte[] value = Boolean.toString(hasState).getBytes(StandardCharsets.UTF_8);
+    byte[] value = text.getBytes(StandardCharsets.UTF_8);
     Reply reply = request(replies -> {
       client.create(markerPath, value, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT, (code, name, context, created) -> {}, null);
       client.setData(markerPath, value, -1, (code, name, context, stat) -> replies.add(new Reply(Code.get(code), "", 0)), null);

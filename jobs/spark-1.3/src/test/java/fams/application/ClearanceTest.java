@@ -159,6 +159,35 @@ public class ClearanceTest {
     assertEquals("starts", decide("everyMs=60000"));
   }
 
+  @Test
+  public void aHostThatHasGoneBackIsHeldUntilThatIsAccepted() throws Exception {
+    runWithState("work/total");
+    markState();
+    String snapshot = LocalFiles.read(base.resolve("run/app.last-run"));
+    markState();
+    assertEquals("starts", decide());
+    write("run/app.last-run", snapshot);
+    assertEquals("outdated", decide());
+    Files.delete(base.resolve("run/app.last-run"));
+    assertEquals("starts", decide());
+  }
+
+  @Test
+  public void aRestoreEndsThatHold() throws Exception {
+    runWithState("work/total");
+    markState();
+    write("run/app.last-run", "1\n");
+    write("checkpoint/" + Checkpoint.RECORD, "format=1\n");
+    assertEquals("starts starts", decide() + " " + decide());
+  }
+
+  /** As a launcher does while the program runs. */
+  private void markState() throws Exception {
+    Clearance clearance = new Launcher(new LaunchSettings(base.resolve("conf/app.properties"))).clearance;
+    clearance.await();
+    clearance.markState();
+  }
+
   /** As a launcher does when it stops the program. */
   private void noteFiles() throws Exception {
     Clearance clearance = new Launcher(new LaunchSettings(base.resolve("conf/app.properties"))).clearance;

@@ -3,6 +3,7 @@ package fams.application;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -35,6 +36,8 @@ final class ApplicationGroup implements Assignment {
   private static final String TIMEOUT_MS = "8000";
   /** A config of a group that never exists holds the marker: unlike an offset, it needs no topic and does not expire. */
   private static final String MARKER_KEY = "share.auto.offset.reset";
+  /** The only kind of value of that config that takes any number. */
+  private static final String DURATION = "by_duration:";
   private final String name;
   private final Properties client;
   /** The brokers' other addresses, separated by commas. */
@@ -87,18 +90,37 @@ final class ApplicationGroup implements Assignment {
 
   @Override
   public StateMarker stateMarker() throws Hold {
+    String value = readMarker();
+    return value == null ? StateMarker.UNKNOWN : value.equals("latest") ? StateMarker.STATELESS : StateMarker.STATEFUL;
+  }
+
+  @Override
+  public void setStateMarker(boolean hasState) throws Hold {
+    writeMarker(hasState ? "earliest" : "latest");
+  }
+
+  @Override
+  public long lastRun() throws Hold {
+    String value = readMarker();
+    return value != null && value.startsWith(DURATION) ? Duration.parse(value.substring(DURATION.length())).getSeconds() : 0;
+  }
+
+  @Override
+  public void setLastRun(long seconds) throws Hold {
+    writeMarker(DURATION + "PT" + seconds + "S");
+  }
+
+  private String readMarker() throws Hold {
     try {
-      String value = marker().read(anyBroker());
-      return value == null ? StateMarker.UNKNOWN : value.equals("earliest") ? StateMarker.STATEFUL : StateMarker.STATELESS;
+      return marker().read(anyBroker());
     } catch (IOException | KafkaException e) {
       throw holdFor(e);
     }
   }
 
-  @Override
-  public void setStateMarker(boolean hasState) throws Hold {
+  private void writeMarker(String value) throws Hold {
     try {
-      marker().write(anyBroker(), hasState ? "earliest" : "latest");
+      marker().write(anyBroker(), value);
     } catch (IOException | KafkaException e) {
       throw holdFor(e);
     }
