@@ -38,6 +38,7 @@ export type WorkloadImpactKind =
   | 'application-unstable'
   | 'service-stopped'
   | 'hot-list-input'
+  | 'connector-stopped'
   | 'connector-behind'
   | 'connector-skips'
   | 'standby-behind'

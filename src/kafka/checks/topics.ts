@@ -17,11 +17,9 @@ import type { Finding, Remedy } from '../../model/check.js';
 import type { Topic } from '../../model/cluster.js';
 import type { ClusterMetadata, TopicState } from '../../model/observed.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
-import { acceptsLess, describeTopicDrift, hasExtraPartitions } from '../../model/queries/topic-drift.js';
+import { acceptsLess, describeTopicDrift, hasExtraPartitions, MAY_REJECT } from '../../model/queries/topic-drift.js';
 import { metadata } from '../live/sources.js';
 import { featureResourcesOf } from '../../model/feature-resources.js';
-
-const MAY_REJECT = 'may-reject';
 
 export const kafkaTopics = check({
   id: 'kafka.topics',

@@ -34,6 +34,9 @@ export function driftedTopicConfigKeys(topic: Topic, state: TopicState): readonl
     .sort();
 }
 
+/** The value of a finding about a config that rejects records which the inventory's accepts. */
+export const MAY_REJECT = 'may-reject';
+
 /** Kafka's default of max.message.bytes is slightly higher on both generations. */
 const DEFAULT_BATCH_BYTES = 1_000_000;
 

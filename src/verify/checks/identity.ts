@@ -1,4 +1,16 @@
-import { asDrift, asRootCause, CLUSTER_FINDING_TARGET, crit, ok, remedy, ops, check, facts } from '../../model/checks/check.js';
+import {
+  asDrift,
+  asRootCause,
+  CLUSTER_FINDING_TARGET,
+  conditional,
+  crit,
+  ok,
+  remedy,
+  restarts,
+  ops,
+  check,
+  facts,
+} from '../../model/checks/check.js';
 import { pluralize } from '../../util/text.js';
 import type { Finding } from '../../model/check.js';
 import type { DataDir } from '../../model/component.js';
@@ -80,7 +92,7 @@ function judgeIdentity(target: string, { path, record }: DataDir, host: HostFact
       target,
       null,
       used ? `the identity file is missing from ${where}, which should contain the data of this instance` : `no identity file in ${where}`,
-      remedy`Check that ${path} is mounted and contains the right data. ${ops.plan} shows what provisioning would do.`,
+      remedy`Check that ${path} is mounted and contains the right data. ${ops.plan} shows what provisioning would do. If the disk is lost, run ${conditional(restarts('fams-ops replace', host.host))}.`,
     );
   const other = identityMismatch(stored, record);
   if (other === null) return ok(target, record.id, `${path} belongs to this instance`);

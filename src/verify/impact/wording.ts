@@ -55,7 +55,7 @@ const after =
 
 const applications = named('application', (targets) => components(targets).filter(isApplication).map(applicationNameOf));
 const connectors = named('connector', after('connector '));
-const users = named('user', after('user '));
+const users = named('user', (targets) => ['user ', 'User:'].flatMap((prefix) => after(prefix)(targets)));
 const groups = named('consumer group', (targets) => targets.map((target) => target.slice(0, target.lastIndexOf('/'))));
 
 const inTopics = (targets: readonly string[]): string => (targets.includes(CLUSTER_FINDING_TARGET) ? '' : ` in ${topics(targets)}`);
@@ -72,7 +72,10 @@ export const CLIENT_WORDINGS: Readonly<Record<ClientImpactKind, Wording>> = {
   'clients-unknown': urgent(() => 'whether clients are affected is unknown'),
   'clients-unchecked': minor(() => 'whether clients are affected was not checked'),
   'unreachable-from-here': minor(() => 'clients on this machine cannot reach every broker'),
-  'writes-may-fail': minor((targets) => `the config of ${topics(targets)} may reject some writes`),
+  'writes-may-fail': minor((targets) => {
+    const isOfBrokers = targets.some((target) => target === CLUSTER_FINDING_TARGET || target.includes('/'));
+    return `the config of ${isOfBrokers ? 'the brokers' : topics(targets)} may reject some writes`;
+  }),
   'access-differs': minor(users('may be refused', 'may be refused')),
 };
 
@@ -103,6 +106,7 @@ export const WORKLOAD_WORDINGS: Readonly<Record<WorkloadImpactKind, Wording>> = 
   'application-unstable': minor(applications('is not running steadily', 'are not running steadily')),
   'service-stopped': minor((targets) => are(components(targets), `stopped on ${hosts(targets)}`)),
   'hot-list-input': minor(() => 'the hot list gets no new views'),
+  'connector-stopped': minor(connectors('is not running', 'are not running')),
   'connector-behind': minor(connectors('is not keeping up', 'are not keeping up')),
   'connector-skips': minor(connectors('skips records', 'skip records')),
   'standby-behind': minor((targets) => `the standby lags behind${inTopics(targets)}`),

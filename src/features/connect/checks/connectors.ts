@@ -12,12 +12,15 @@ import { planSecretFiles, type FilesByWorker } from '../model/secret-files.js';
 import type { Connector } from '../model/settings.js';
 import { featureConnectorOf } from '../model/feature-connectors.js';
 
+const NOT_RUNNING = 'not-running';
+
 export const connectConnectors = check({
   id: 'connect.connectors',
   title: 'Connectors match the inventory',
   needs: { state: connectorsSource, files: connectorFilesSource },
   of: CONNECT,
   disturbedBy: ['failover'],
+  impact: ({ value }) => (value === NOT_RUNNING ? 'connector-stopped' : null),
   explain:
     'Compares the config and the state of each connector with the inventory, and checks that every worker has its secrets. The values ' +
     'of secrets are compared only by "fams-ops plan". A connector that was removed from the inventory is a warning. One that fams-ops ' +
@@ -50,7 +53,8 @@ function judgeDeclared(connector: Connector, all: readonly DeployedConnector[], 
       missingOn.length === 0 ? [] : [`the secret ${key} is missing on ${formatList(missingOn)}`],
     ),
   ];
-  return problems.length === 0 ? ok(target, 0, 'matches the inventory') : warn(target, problems.length, problems.join('; '), fix);
+  const value = connector.state === 'running' && state !== 'running' ? NOT_RUNNING : problems.length;
+  return problems.length === 0 ? ok(target, 0, 'matches the inventory') : warn(target, value, problems.join('; '), fix);
 }
 
 function judgeUndeclared(connector: DeployedConnector): Finding {

@@ -1,5 +1,6 @@
 import { KAFKA_COMPONENT } from '../../../model/queries/instances.js';
 import { cleanupPolicies, MIN_ISR_KEY } from '../../../model/queries/topics.js';
+import { MAY_REJECT } from '../../../model/queries/topic-drift.js';
 import { THROTTLE_RATE_KEYS } from '../../../model/queries/throttle.js';
 import { asDrift, check, okFindingWithAdvice, CLUSTER_FINDING_TARGET, ok, warn, remedy, ops } from '../../../model/checks/check.js';
 import type { Finding } from '../../../model/check.js';
@@ -16,6 +17,7 @@ export const kafkaDynamicConfig = check({
   title: 'No dynamic config overrides the inventory',
   needs: { metadata, brokerConfig: brokerConfigSource },
   of: KAFKA_COMPONENT,
+  impact: ({ status, value }) => (status === 'warn' && value === MAY_REJECT ? 'writes-may-fail' : null),
   explain:
     'A config that was set with kafka-configs.sh, for one broker or for the cluster, overrides server.properties and survives ' +
     'restarts. It is a warning if it changes a topic default or a value that the inventory or fams-ops sets. Other overrides are ' +
@@ -43,7 +45,8 @@ function judgeConfig(config: DynamicConfig, resolved: ResolvedCluster, brokers: 
   const fix = keepsMoreRecords(key, value, intended.value)
     ? remedy`To keep it, set ${key}: ${value ?? ''} under kafka.config. Removing it deletes the records that ${describeConfigValue(key, intended.value ?? '')} does not keep, in every topic that inherits it. If you accept that, remove it ${conditional(removal)}.`
     : remedy`If it is not intended, remove it ${removal}.`;
-  return [asDrift((intended.managed ? warn : okFindingWithAdvice)(target, value, message, fix))];
+  const acceptsLess = key === 'message.max.bytes' && Number(value) < Number(intended.value);
+  return [asDrift((intended.managed ? warn : okFindingWithAdvice)(target, acceptsLess ? MAY_REJECT : value, message, fix))];
 }
 
 const RETAINING_KEYS = ['log.retention.ms', 'log.retention.bytes', 'log.cleaner.min.compaction.lag.ms', 'log.cleaner.delete.retention.ms'];

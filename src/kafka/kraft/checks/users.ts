@@ -19,12 +19,15 @@ import { lostPasswordsSource } from '../security/live/lost-passwords.js';
 import { judgeLostPasswords } from './lost-passwords.js';
 import type { SecretScope } from '../../../model/queries/secrets.js';
 
+const DENIED = 'denied';
+
 export const kafkaUsers = check({
   id: 'kafka.users',
   title: 'User ACLs and quotas match the inventory',
   needs: { users: usersAndAclsSource, passwords: suppliedPasswordsSource, lost: lostPasswordsSource },
   of: 'kafka',
-  impact: ({ target, status }) => {
+  impact: ({ target, status, value }) => {
+    if (value === DENIED) return 'access-differs';
     if (!target.startsWith('user ') || status === 'unknown') return null;
     return status === 'crit' ? 'logins-fail' : 'access-differs';
   },
@@ -70,7 +73,8 @@ function judgeUnmanaged(found: UnmanagedPrincipal, resolved: ResolvedCluster): F
   const count = credentials.length + sumOf(acls, ({ operations }) => operations.length);
   const report = risk === null ? okFindingWithAdvice : { crit, warn }[risk.status];
   const fix = remedy`Unless this is intended, remove it ${revokeUserAccessCommand(resolved, found)}.`;
-  return report(principal, count, describeUnmanagedPrincipal(found), fix);
+  const isDenied = risk !== null && acls.some(({ permission }) => permission === 'Deny');
+  return report(principal, isDenied ? DENIED : count, describeUnmanagedPrincipal(found), fix);
 }
 
 function judgeUser(

@@ -11,6 +11,7 @@ import { kafkaTopicSettings } from '../../../../../src/kafka/checks/topic-settin
 import { brokerConfigSource, controllerConfigSource, logDirs } from '../../../../../src/kafka/live/node-sources.js';
 import { metadata as metadataSource } from '../../../../../src/kafka/live/sources.js';
 import { clusterEvidenceEntry, buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/model/checks/evidence.js';
+import { impactOfFinding } from '../../../../../src/model/checks/check.js';
 import type { Check, CheckReport } from '../../../../../src/model/check.js';
 import type { ConfigValue, NodeConfig } from '../../../../../src/model/kafka-config.js';
 import type { ClusterMetadata, LogDirectory, PartitionState, TopicState } from '../../../../../src/model/observed.js';
@@ -84,6 +85,14 @@ describe('kafka.dynamic-config', () => {
     expect(finding).toMatchObject({ status: 'warn', target: 'b/kafka' });
     expect(finding?.fix).toContain('--entity-name 1 --delete-config num.io.threads');
     expect(findings(kafkaDynamicConfig, { dynamic })).toMatchObject([{ status: 'ok', target: 'b/kafka' }]);
+  });
+
+  it.each([
+    ['500', 'writes-may-fail'],
+    ['5000000', null],
+  ])('tells what message.max.bytes=%s means for clients', (value, impact) => {
+    const found = findings(kafkaDynamicConfig, { state: { settings: { 'message.max.bytes': value } } });
+    expect(found.map((one) => impactOfFinding(kafkaDynamicConfig, one))).toEqual([impact]);
   });
 
   it('accepts an override that equals the inventory in another unit', () => {

@@ -10,6 +10,7 @@ import type { ClientAccessMode, KafkaUser } from '../../../../../src/model/clust
 import type { MirrorRecord } from '../../../../../src/features/mirror/model/state.js';
 import type { ReadResult } from '../../../../../src/model/observed.js';
 import type { Acl, ClientQuota, ManagedAcl, ScramCredential, CredentialsAndAcls } from '../../../../../src/model/acls.js';
+import { impactOfFinding } from '../../../../../src/model/checks/check.js';
 import { evaluateChecks } from '../../../../../src/verify/judge.js';
 import { clusterFor } from '../../../../support/fixtures/facts.js';
 import { mirrorResourcesOf } from '../../../../../src/features/mirror/model/claims.js';
@@ -27,7 +28,7 @@ const HEALTHY: CredentialsAndAcls = {
 };
 const readAcl = (user: string): ManagedAcl => ({ user, operation: 'read', on: 'topic', name: 'secrets', pattern: 'exactly' });
 
-const reports = (state: ReadResult<CredentialsAndAcls | null>, users: readonly KafkaUser[] = [SHOP], access: ClientAccessMode = 'closed') =>
+const judged = (state: ReadResult<CredentialsAndAcls | null>, users: readonly KafkaUser[] = [SHOP], access: ClientAccessMode = 'closed') =>
   evaluateChecks(
     [kafkaUsers],
     {
@@ -39,7 +40,9 @@ const reports = (state: ReadResult<CredentialsAndAcls | null>, users: readonly K
       ms: {},
     },
     { ...base, cluster: { ...base.cluster, users, access } },
-  ).map(({ status, target, message, fix }) => [`${status} ${target}`, message, fix]);
+  );
+const reports = (...given: Parameters<typeof judged>) =>
+  judged(...given).map(({ status, target, message, fix }) => [`${status} ${target}`, message, fix]);
 const of = (change: Partial<CredentialsAndAcls>, users?: readonly KafkaUser[]) =>
   reports({ ok: true, value: { ...HEALTHY, ...change } }, users);
 
@@ -123,6 +126,11 @@ describe('kafka.users with unmanaged ACLs and credentials', () => {
     expect(unmanaged({ otherAcls: [entry] })).toEqual([
       [`warn ${entry.principal}`, expect.stringContaining(text), expect.stringContaining(`--remove --force ${flags}"`)],
     ]);
+  });
+
+  it('says that a user may be refused if an ACL denies it something', () => {
+    const found = judged({ ok: true, value: { ...HEALTHY, otherAcls: [acl('User:shop', { permission: 'Deny' })] } });
+    expect(found.flatMap((one) => (one.status === 'ok' ? [] : [impactOfFinding(kafkaUsers, one)]))).toEqual(['access-differs']);
   });
 
   it('reports a manually created user in one note, without affecting the verdict', () => {
