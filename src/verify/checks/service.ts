@@ -155,6 +155,8 @@ function judgeService(placed: PlacedInstance, host: HostFacts, limits: typeof LI
     return warn(target, 'stopped', 'was stopped intentionally', hasRole ? RELAUNCH_REMEDY : start);
   }
   if (service.state === 'starting') {
+    // So is a scheduled one between two runs, which application.state can tell.
+    if (isApplication(component) && service.restarts === 0 && cause === null) return ok(target, 'starting', 'is about to start');
     const restarts = service.restarts === 0 ? '' : ` after ${pluralize(service.restarts, 'restart')}`;
     const fix = remedy`${logs} and fix any errors. ${conditional(ops.start(component, host.host))} starts it immediately.`;
     return warn(target, 'starting', `is not running yet${restarts}: ${cause ?? 'its supervisor is about to start it'}`, moreHeap ?? fix);

@@ -40,6 +40,7 @@ const schedule = (lateSeconds: number): object => ({ everyMs: 3_600_000, nextAt:
 it.each<[string, Parameters<typeof problems>]>([
   ['a running one', [{}, {}]],
   ['one between the launchers of two runs', [{ startedAt: ago(1) }, { pid: 7, schedule: schedule(-60) }]],
+  ['a scheduled one without a process', [{ state: 'starting', pid: null, startedAt: null }, { schedule: schedule(-60) }]],
   ['a scheduled run that is starting', [{}, { state: 'starting', schedule: schedule(-60) }]],
   ['a finished one', [FINISHED, {}]],
   ['a long run that is meant to end', [FINISHED, { hasRunLong: true }, {}, { cluster: meantToEnd }]],

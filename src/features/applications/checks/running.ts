@@ -126,7 +126,8 @@ function judgeService(one: Observed, limits: typeof STATE_LIMITS): Finding | nul
   );
   const fix = deletedRecordsRemedy(application.name, cause) ?? (skip === null ? general : remedy`${general} ${skip}`);
   if (state?.state === 'held') return null;
-  if (one.schedule !== null && state !== null) return null;
+  const isBetweenRuns = service.state === 'starting' && service.restarts === 0 && service.failure === null;
+  if (one.schedule !== null && (state !== null || isBetweenRuns)) return null;
   if (isLooping || service.state === 'failed' || service.isRetrying === true)
     return crit(target, 'crashing', `keeps crashing (${pluralize(service.restarts, 'restart')}): ${cause}`, fix);
   return service.state === 'running' ? null : warn(target, 'starting', `is not running yet: ${cause}`, fix);

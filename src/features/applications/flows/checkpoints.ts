@@ -1,4 +1,5 @@
 // Gives backup, restore, failover and groups reset access to the checkpoints of a cluster's applications.
+import { formatPropertyLines } from '../../../service-files/formats/properties.js';
 import { AppError, toAppError } from '../../../errors/app-error.js';
 import type { Host } from '../../../model/cluster.js';
 import type { FactsByHost } from '../../../model/facts.js';
@@ -137,6 +138,7 @@ function programOf(subject: Subject, current: Host, next: Host): PlainProgram {
   return {
     hasWritten: stampOn(current, application.name, cluster, observed.facts) !== null || state?.written?.work !== undefined,
     uncopied: state?.written?.elsewhere ?? state?.written?.code,
+    elsewhere: state?.written?.elsewhere,
     access: groupAccessOf(application, cluster, current, observed.facts),
     current: programSiteOf(subject, current),
     next: programSiteOf(subject, next),
@@ -158,10 +160,11 @@ function programSiteOf(subject: Subject, host: Host): ProgramSite {
     copy: (...request) => copyProgramFiles(access(), paths, request),
     stage: async (parts) => stageProgramFiles(access(), paths, parts),
     hold: (start) => setFilesOn(host, name, { checkpoint: stampOf(start) }, observed),
-    install: async ({ hasState }) => {
+    install: async ({ hasState, elsewhere }) => {
       await setFilesOn(host, name, { reset: null, finished: null }, observed);
       // Without a cluster id or a start, the launcher accepts the record on this host.
-      await installProgramFiles(access(), paths, `format=1\nfailovers=${failovers.count}\n`);
+      const record = { format: '1', failovers: String(failovers.count), ...(elsewhere !== undefined && { fileElsewhere: elsewhere }) };
+      await installProgramFiles(access(), paths, `${formatPropertyLines(Object.entries(record))}\n`);
       await setFilesOn(host, name, { checkpoint: hasState ? stampOf(undefined) : null }, observed);
       await forgetOnOtherHosts(host, subject);
     },

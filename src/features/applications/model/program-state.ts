@@ -10,6 +10,8 @@ import { RECORD_FILE } from './queries.js';
 export const programDescriptionSchema = z.object({
   kind: z.literal('program'),
   host: z.string().optional(),
+  /** A file of the program that the archive lacks. */
+  elsewhere: z.string().optional(),
   groups: z.array(savedProgramGroupSchema).readonly(),
 });
 
@@ -45,8 +47,8 @@ export interface ProgramSite {
   ): AsyncIterable<FileToSave>;
   /** Unpacks an archive beside the state. @param parts null stages an empty FAMS_OPS_CHECKPOINT, and no working directory */
   stage(parts: AsyncIterable<StreamedFile> | null): Promise<void>;
-  /** Replaces the state with the staged one, and takes it from all other hosts. The program must not be working. */
-  install(options: { readonly hasState: boolean }): Promise<void>;
+  /** Replaces the state with the staged one, and takes it from all other hosts. The program must not be working, and then waits for `elsewhere`. */
+  install(options: { readonly hasState: boolean; readonly elsewhere?: string | undefined }): Promise<void>;
   /** Keeps the program from starting until an install or a reset. @param start for the stamp */
   hold(start: string): Promise<void>;
 }
@@ -56,6 +58,8 @@ export interface PlainProgram {
   readonly hasWritten: boolean;
   /** Names of files that it has written where they are not copied. */
   readonly uncopied?: string | undefined;
+  /** The path of one outside its directories. */
+  readonly elsewhere?: string | undefined;
   readonly access: GroupAccess;
   /** On the hosts of the checkpoint's sites. */
   readonly current: ProgramSite;

@@ -14,10 +14,10 @@ export const resetCommandOf = (name: string, ...flags: readonly string[]): Remed
 const resumeCommandOf = (name: string): Remedy => conditional(changes('fams-ops groups reset', name, '--to', '+0'));
 const stopCommandOf = (name: string): Remedy => conditional(changes('fams-ops stop', name));
 
-/** The ways on for an application that is held. Only one that can have structured queries reports a `problem`. */
+/** The ways on for an application that is held. A plain program reports no `problem` but `reverted`. */
 export function checkpointRemedy(
   name: string,
-  { problem, topic = 'TOPIC' }: Pick<ApplicationState, 'problem' | 'topic'>,
+  { problem, topic = 'TOPIC', acceptFile = '' }: Pick<ApplicationState, 'problem' | 'topic' | 'acceptFile'>,
   instanceHost?: string,
 ): Remedy {
   const flags = instanceHost === undefined ? [] : ['--limit', instanceHost];
@@ -36,6 +36,8 @@ export function checkpointRemedy(
       return remedy`${fromBackup} ${byHand} ${startOver}`;
     case 'outdated':
       return remedy`${byHand} To continue from this one and repeat the output since, run ${resumeCommandOf(name)}, then ${launch}. ${startOver}`;
+    case 'reverted':
+      return remedy`To get newer files from a backup, run ${restore}, then ${launch}. To go on with those that are there, as after you have copied newer ones, delete ${acceptFile} on its host. ${startOver}`;
     case 'left-behind':
       return remedy`To continue from it and repeat the output since, run ${resumeCommandOf(name)}, then ${launch}. ${startOver}`;
     case 'other-cluster':

@@ -56,6 +56,8 @@ const stateSchema = z.object({
   /** What is wrong with the checkpoint; see Hold.java. */
   problem: z.string().exactOptional(),
   topic: z.string().exactOptional(),
+  /** Deleting this file accepts a host that has gone back to a snapshot. */
+  acceptFile: z.string().exactOptional(),
   reason: z.string().exactOptional(),
   /** For how long the probe of `ready` has been failing, for `reason`. */
   unreadyMs: z.number().exactOptional(),

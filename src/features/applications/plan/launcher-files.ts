@@ -79,7 +79,7 @@ const dataDirsOn = ({ roles, settings }: Host): readonly string[] =>
 /** No service watches it, so that another instance or data directory restarts nothing. The launcher reads it while it runs. */
 export const placementFile = ({ application, instance: { host }, resolved }: ApplicationOnHost): PlannedFile =>
   propertiesFile(applicationPathsOf(application.name, resolved.cluster, host).placement, {
-    ...(hasInstances(application) && { instance: instanceIdOf(host) }),
+    ...(hasInstances(application) ? { instance: instanceIdOf(host) } : !usesSpark(application) && { hostId: instanceIdOf(host) }),
     ...prefixed('kafkaDirectory', dataDirsOn(host)),
   });
 

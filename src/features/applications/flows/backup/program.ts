@@ -23,7 +23,9 @@ export async function planProgramBackup(
     (link) =>
       `The files behind the link ${current.location}/${link} of application ${name} are not saved. Move them there, or link that whole directory.`,
   );
-  if (!files.hasState) return { ...skipped(), missing };
+  const { elsewhere } = program;
+  // An entry without files still tells a restore to hold the program.
+  if (!files.hasState && elsewhere === undefined) return { ...skipped(), missing };
   const readGroups = async (): Promise<readonly SavedProgramGroup[]> => {
     const { groups, missing: unlisted } = await kafka.groups();
     const own = groups.filter((group) => matchesAnyPattern(group.name, program.access.patterns));
@@ -40,7 +42,7 @@ export async function planProgramBackup(
   return {
     read: (isKnown) => ({
       files: program.current.copy(files, whilePaused, isKnown),
-      description: (): ProgramDescription => ({ kind: 'program', host: current.host, groups }),
+      description: (): ProgramDescription => ({ kind: 'program', host: current.host, groups, elsewhere }),
     }),
     notes: [],
     missing,

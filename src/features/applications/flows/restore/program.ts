@@ -77,7 +77,7 @@ async function restoredInputsOf({ access }: PlainProgram, { topics, logOf }: Che
 async function planInstall(
   { name, keepsOffsets = false }: RestoredInstance,
   { next }: PlainProgram,
-  { saved, positions, translation }: SavedState,
+  { saved, description: { elsewhere }, positions, translation }: SavedState,
   warnings: readonly string[],
   context: CheckpointRestoreContext,
 ): Promise<ApplicationRestore> {
@@ -91,13 +91,14 @@ async function planInstall(
       ...(keepsOffsets ? [OFFSETS_STAY] : await describeGroupPositions(positions, context)),
       ...(ahead.length === 0 ? [] : [`It has read records of ${formatList(ahead)} that are not restored. They stay in its state.`]),
       ...translation.warnings,
+      ...(elsewhere === undefined ? [] : [`The backup lacks its file ${elsewhere}, so it is held until that exists.`]),
     ],
     // The program is held from before its offsets change until it has the files that belong with them.
     apply: async () => {
       await next.stage(filesOf(saved));
       await next.hold('none');
       if (!keepsOffsets) await commitGroupPositions(positions, context);
-      await next.install({ hasState: true });
+      await next.install({ hasState: true, elsewhere });
     },
   };
 }

@@ -17,15 +17,15 @@ interface Assignment {
   /** Whether a run on any host has committed offsets for the application. */
   boolean hasCommittedOffsets() throws Hold;
 
-  StateMarker stateMarker() throws Hold;
+  StateMarker stateMarker(String stateName) throws Hold;
 
-  void setStateMarker(boolean hasState) throws Hold;
+  void setStateMarker(String stateName, boolean hasState) throws Hold;
 
   /** See {@link LastRun}. In seconds since the epoch; 0 if the marker has none. */
-  long lastRun() throws Hold;
+  long lastRun(String stateName) throws Hold;
 
   /** Also marks the application as having state. */
-  void setLastRun(long seconds) throws Hold;
+  void setLastRun(String stateName, long seconds) throws Hold;
 
   /** Whether the application's own consumer group has members. False where Kafka cannot tell. */
   default boolean hasConsumers() throws Hold {

@@ -5,6 +5,7 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.Paths;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Properties;
@@ -30,6 +31,8 @@ final class Checkpoint {
   static final String LITERAL = "hasLiteralPath";
   static final String FAILOVERS = "failovers";
   private static final String FILES = "programFiles";
+  /** A restore sets it to a file of the program that the backup lacks. The next start removes it. */
+  private static final String FILE_ELSEWHERE = "fileElsewhere";
   private final Storage storage;
   private final String location;
   private final String host;
@@ -144,6 +147,13 @@ final class Checkpoint {
       throw problem(Hold.Problem.MISSING, "and the working directory have no files any more" + (elsewhere == null ? "" : ", and " + elsewhere + " is gone"));
   }
 
+  void requireFileElsewhere() throws Hold, IOException {
+    Properties found = read();
+    String file = found == null ? null : found.getProperty(FILE_ELSEWHERE);
+    if (file != null && !Files.exists(Paths.get(file)))
+      throw problem(Hold.Problem.MISSING, "was restored without " + file + ", which the program had written (it starts once that file exists)");
+  }
+
   boolean hasContent() {
     return hasContent;
   }
@@ -164,6 +174,7 @@ final class Checkpoint {
     record.clear();
     if (found != null) record.putAll(found);
     if (record.containsKey("start") && !record.containsKey("startedAt")) record.put(LITERAL, "unknown");
+    record.remove(FILE_ELSEWHERE);
     Object previous = record.put("host", host);
     record.put("cluster", clusterId);
     record.put(FAILOVERS, Long.toString(failovers()));
@@ -249,7 +260,7 @@ final class Checkpoint {
 
   static Properties recordIn(Storage directory) throws IOException {
     String text = directory.read(RECORD);
-    if (text == null) return null;
+    if (text == null || text.isEmpty()) return null;
     Properties found = new Properties();
     found.load(new StringReader(text));
     return found;

@@ -3,6 +3,8 @@ package fams.application;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Paths;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -34,7 +36,7 @@ final class Clearance {
     this.generation = launcher.generation;
     this.checkpoint = launcher.checkpoint;
     this.heartbeat = new Heartbeat(checkpoint, Heartbeat.INTERVAL_MS);
-    this.lastRun = new LastRun(settings.runFile("last-run"), checkpoint.location(), generation.assignment());
+    this.lastRun = new LastRun(settings, generation.assignment());
     this.workload = workload;
     this.variables = variables;
   }
@@ -51,12 +53,14 @@ final class Clearance {
         if (settings.runsOnCluster()) heartbeat.requireNoneOfOtherCluster(assignment.clusterId(), settings.runFile("reset"), settings.runFile("changes"));
         checkpoint.resetIfRequested(settings.runFile("reset"), () -> workload.erase(checkpoint));
         workload.prepare();
-        String stateName = settings.stateName();
-        StateMarker marker = assignment.stateMarker();
-        boolean hadOtherHost = open(assignment, marker);
+        Map<String, StateMarker> markers = new LinkedHashMap<>();
+        for (String name : settings.stateNames()) markers.put(name, assignment.stateMarker(name));
+        String stateName = markers.keySet().iterator().next();
+        boolean hadOtherHost = open(assignment, markers.containsValue(StateMarker.STATEFUL) ? StateMarker.STATEFUL : markers.get(stateName));
         String lostState = variables.keepLiteralCheckpoint(checkpoint, generation::storageAt);
         boolean hasState = hasState();
-        if (marker != (hasState ? StateMarker.STATEFUL : StateMarker.STATELESS)) assignment.setStateMarker(hasState);
+        for (Map.Entry<String, StateMarker> marker : markers.entrySet())
+          if (marker.getValue() != (hasState ? StateMarker.STATEFUL : StateMarker.STATELESS)) assignment.setStateMarker(marker.getKey(), hasState);
         markedName = hasState ? stateName : null;
         setHold(null);
         if (lostState != null) {
@@ -87,6 +91,7 @@ final class Clearance {
       checkpoint.requireNoLostState(isCache() ? StateMarker.STATELESS : marker, !settings.usesSpark() && hasState());
       if (guardsFiles()) {
         checkpoint.requireFiles(hasKeptFiles(), launcher.fileElsewhere.lastKnown());
+        checkpoint.requireFileElsewhere();
         lastRun.requireLatest(checkpoint.wasLastUsedHere());
       }
       return checkpoint.open(assignment.clusterId(), settings.usesSpark() && assignment.hasCommittedOffsets());
@@ -131,8 +136,11 @@ final class Clearance {
     noteFiles();
     String stateName = settings.stateName();
     if (!stateName.equals(markedName) && hasState()) {
-      generation.assignment().setStateMarker(true);
+      for (String name : settings.stateNames()) generation.assignment().setStateMarker(name, true);
       markedName = stateName;
+    } else if (markedName != null && launcher.fileElsewhere.wasOfAnother() && !hasState()) {
+      for (String name : settings.stateNames()) generation.assignment().setStateMarker(name, false);
+      markedName = null;
     }
     if (guardsFiles() && stateName.equals(markedName)) lastRun.markIfDue();
   }

@@ -22,8 +22,9 @@ final class FileElsewhere {
   private final Processes processes;
   private final List<Path> known = new ArrayList<>();
   private final NamedFiles named;
+  private final DiskWrites diskWrites = new DiskWrites(DiskWrites.writebackMs());
   private volatile String found;
-  private long writtenBytes;
+  private volatile boolean wasOfAnother;
 
   FileElsewhere(LaunchSettings settings, Processes processes, Path home, List<Path> sharedRoots) throws IOException {
     record = settings.runFile("elsewhere");
@@ -74,16 +75,27 @@ final class FileElsewhere {
     named.remember();
   }
 
+  /** Whether a file that was found has turned out to be written by something else. */
+  boolean wasOfAnother() {
+    return wasOfAnother;
+  }
+
   synchronized void look() throws IOException {
-    if (path() != null) return;
     List<Path> running = processes.list();
+    DiskWrites.Writing writing = diskWrites.observe(running.isEmpty() ? 0 : processes.writtenBytes(true), System.nanoTime());
+    String earlier = path();
+    if (earlier != null) {
+      if (!named.hasChanged(Paths.get(earlier)) || writing != DiskWrites.Writing.NO) return;
+      found = null;
+      wasOfAnother = true;
+      Files.deleteIfExists(record);
+      return;
+    }
     String open = OpenFiles.findOutside(known, running);
-    long before = writtenBytes;
-    writtenBytes = processes.writtenBytes(true);
-    // Linux has no figure for processes that have ended.
-    Path file = open == null ? named.findWritten(running.isEmpty() || writtenBytes != before) : Paths.get(open);
+    Path file = open == null ? named.findWritten(writing) : Paths.get(open);
     if (file == null) return;
     found = file.toString();
+    wasOfAnother = false;
     LocalFiles.replace(record, found, false);
   }
 }

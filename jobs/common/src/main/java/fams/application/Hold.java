@@ -22,6 +22,7 @@ final class Hold extends Exception {
   enum Problem {
     MISSING,
     OUTDATED,
+    REVERTED,
     LEFT_BEHIND,
     OTHER_CLUSTER,
     IN_USE,

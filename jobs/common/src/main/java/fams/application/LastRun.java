@@ -12,15 +12,14 @@ import java.time.Instant;
 final class LastRun {
   private static final long INTERVAL_S = 30;
 
+  private final LaunchSettings settings;
   private final Path file;
-  private final String location;
   private final Assignment assignment;
   private long markedNs;
 
-  /** @param location of the checkpoint */
-  LastRun(Path file, String location, Assignment assignment) {
-    this.file = file;
-    this.location = location;
+  LastRun(LaunchSettings settings, Assignment assignment) {
+    this.settings = settings;
+    this.file = settings.runFile("last-run");
     this.assignment = assignment;
   }
 
@@ -28,9 +27,9 @@ final class LastRun {
   void requireLatest(boolean isOwnState) throws Hold, IOException {
     if (!isOwnState) Files.deleteIfExists(file);
     long local = read();
-    if (local > 0 && local < assignment.lastRun())
-      throw new Hold(Hold.Problem.OUTDATED, location, "is outdated: this host has gone back to " + Instant.ofEpochSecond(local)
-          + ", as with a snapshot, and the program has run since (deleting " + file + " accepts it)");
+    if (local > 0 && local < assignment.lastRun(settings.stateName()))
+      throw new Hold(Hold.Problem.REVERTED, settings.get("checkpoint"), "is outdated: this host has gone back to " + Instant.ofEpochSecond(local)
+          + ", as with a snapshot, and the program has run since");
   }
 
   /** The host goes first, so that no crash leaves it behind the cluster. */
@@ -42,9 +41,9 @@ final class LastRun {
       // A snapshot with the host's memory lets the program go on without a start.
       requireLatest(true);
       long local = read();
-      long seconds = Math.max(Instant.now().getEpochSecond(), (local > 0 ? local : assignment.lastRun()) + 1);
+      long seconds = Math.max(Instant.now().getEpochSecond(), (local > 0 ? local : assignment.lastRun(settings.stateName())) + 1);
       LocalFiles.replace(file, seconds + "\n", true);
-      assignment.setLastRun(seconds);
+      assignment.setLastRun(settings.stateName(), seconds);
     } catch (Hold reason) {
       // Other steps report an outage.
       if (reason.cause == Hold.Cause.CHECKPOINT) throw reason;

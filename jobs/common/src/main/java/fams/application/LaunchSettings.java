@@ -90,6 +90,12 @@ final class LaunchSettings {
     return instance == null ? get("name") : get("name") + "." + instance;
   }
 
+  /** That name, and the one that this host's files would have under `hosts`, so that a change between the two keys forgets no state. */
+  List<String> stateNames() {
+    String host = placement().getProperty("hostId");
+    return host == null ? Arrays.asList(stateName()) : Arrays.asList(stateName(), get("name") + "." + host);
+  }
+
   /** The data directories of Kafka's nodes on this host. */
   List<Path> kafkaDirectories() {
     Properties placement = placement();

@@ -199,6 +199,7 @@ public final class Launcher {
     Hold reason = clearance.hold;
     status.write(isHeld(reason, startedNs != 0) ? "held" : isStopping ? "stopping" : isWaiting ? "waiting" : isReady ? "running" : "starting", reason, state -> {
       if (startedNs != 0 && settings.usesSpark()) state.put("appId", JobWatch.appId()).put("webUrl", generation.webUrl());
+      if (reason != null && reason.problem == Hold.Problem.REVERTED) state.put("problem", reason.problem.label()).put("acceptFile", settings.runFile("last-run").toString());
       if (schedule != null) state.raw("schedule", schedule.describe().toString());
       workload.describe(state.put("changedFile", changedFile).raw("written", writtenFiles).raw("resources", resources.describe()));
     });

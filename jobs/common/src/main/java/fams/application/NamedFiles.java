@@ -50,9 +50,11 @@ final class NamedFiles {
   }
 
   /** @return a file that the program has written since the last call of either method, or null */
-  Path findWritten(boolean hasWrittenToDisk) {
+  Path findWritten(DiskWrites.Writing writing) {
     Map<Path, BasicFileAttributes> before = last;
     remember();
+    if (writing == DiskWrites.Writing.NO) return null;
+    boolean hasWrittenToDisk = writing == DiskWrites.Writing.YES;
     for (Map.Entry<Path, BasicFileAttributes> entry : last.entrySet()) {
       Path file = entry.getKey();
       try {
@@ -66,6 +68,13 @@ final class NamedFiles {
       }
     }
     return null;
+  }
+
+  /** Since the last call of any of these methods. */
+  boolean hasChanged(Path file) throws IOException {
+    BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
+    BasicFileAttributes before = last.put(file, now);
+    return before != null && isWritten(before, now);
   }
 
   private boolean isInSources(List<String> spellings) throws IOException {

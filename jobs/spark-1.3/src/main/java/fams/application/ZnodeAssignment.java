@@ -19,7 +19,6 @@ final class ZnodeAssignment implements Assignment {
   private static final long LEASE_MS = 15_000;
   private final String servers;
   private final String path;
-  private final LaunchSettings settings;
   private final String address;
   private ZooKeeper client;
 
@@ -38,7 +37,6 @@ final class ZnodeAssignment implements Assignment {
   ZnodeAssignment(LaunchSettings settings) {
     servers = settings.get("zookeeper");
     path = settings.get("znode");
-    this.settings = settings;
     address = settings.get("address");
   }
 
@@ -65,29 +63,29 @@ final class ZnodeAssignment implements Assignment {
   }
 
   @Override
-  public StateMarker stateMarker() throws Hold {
-    String value = read(markerPath()).value;
+  public StateMarker stateMarker(String stateName) throws Hold {
+    String value = read(markerPath(stateName)).value;
     return value.isEmpty() ? StateMarker.UNKNOWN : value.equals("false") ? StateMarker.STATELESS : StateMarker.STATEFUL;
   }
 
   @Override
-  public void setStateMarker(boolean hasState) throws Hold {
-    writeMarker(Boolean.toString(hasState));
+  public void setStateMarker(String stateName, boolean hasState) throws Hold {
+    writeMarker(stateName, Boolean.toString(hasState));
   }
 
   @Override
-  public long lastRun() throws Hold {
-    String value = read(markerPath()).value;
+  public long lastRun(String stateName) throws Hold {
+    String value = read(markerPath(stateName)).value;
     return value.matches("\\d+") ? Long.parseLong(value) : 0;
   }
 
   @Override
-  public void setLastRun(long seconds) throws Hold {
-    writeMarker(Long.toString(seconds));
+  public void setLastRun(String stateName, long seconds) throws Hold {
+    writeMarker(stateName, Long.toString(seconds));
   }
 
-  private void writeMarker(String text) throws Hold {
-    String markerPath = markerPath();
+  private void writeMarker(String stateName, String text) throws Hold {
+    String markerPath = markerPath(stateName);
     byte[] value = text.getBytes(StandardCharsets.UTF_8);
     Reply reply = request(replies -> {
       client.create(markerPath, value, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT, (code, name, context, created) -> {}, null);
@@ -97,8 +95,8 @@ final class ZnodeAssignment implements Assignment {
   }
 
   /** Beside the assignments, because it outlives the removal of the application, as its checkpoint does. */
-  private String markerPath() {
-    return path.replaceFirst("/[^/]+/[^/]+$", "/state-of-" + settings.stateName());
+  private String markerPath(String stateName) {
+    return path.replaceFirst("/[^/]+/[^/]+$", "/state-of-" + stateName);
   }
 
   private Reply read(String znode) throws Hold {

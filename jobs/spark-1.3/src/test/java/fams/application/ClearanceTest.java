@@ -126,6 +126,37 @@ public class ClearanceTest {
   }
 
   @Test
+  public void aChangeBetweenHostAndHostsForgetsNoLostState() throws Exception {
+    for (String[] keys : new String[][] {{"hostId=1", "instance=1"}, {"instance=2", "hostId=2"}}) {
+      String name = "name=totals-" + keys[0].length();
+      installOnEmptyDisk();
+      write("conf/app.placement.properties", keys[0]);
+      runWithState("checkpoint/total", name);
+      installOnEmptyDisk();
+      write("conf/app.placement.properties", keys[1]);
+      assertEquals("missing", decide(name));
+    }
+  }
+
+  @Test
+  public void aRestoredProgramWaitsForItsFileElsewhere() throws Exception {
+    write("checkpoint/" + Checkpoint.RECORD, "format=1\nfileElsewhere=" + base + "/state.json\n");
+    assertEquals("missing", decide());
+    write("state.json", "{}");
+    assertEquals("starts", decide());
+    Files.delete(base.resolve("state.json"));
+    assertEquals("starts", decide());
+  }
+
+  @Test
+  public void emptiedFilesHoldAProgram() throws Exception {
+    runWithState("checkpoint/total");
+    write("run/app.checkpoint", base + "/checkpoint\n");
+    for (String file : new String[] {"total", Checkpoint.RECORD}) write("checkpoint/" + file, "");
+    assertEquals("missing", decide());
+  }
+
+  @Test
   public void aProgramWithoutStateStartsOnANewDisk() throws Exception {
     runWithState("work/output.log");
     installOnEmptyDisk();
@@ -167,7 +198,7 @@ public class ClearanceTest {
     markState();
     assertEquals("starts", decide());
     write("run/app.last-run", snapshot);
-    assertEquals("outdated", decide());
+    assertEquals("reverted", decide());
     Files.delete(base.resolve("run/app.last-run"));
     assertEquals("starts", decide());
   }

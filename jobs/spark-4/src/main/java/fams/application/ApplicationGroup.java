@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
@@ -42,14 +41,12 @@ final class ApplicationGroup implements Assignment {
   private final Properties client;
   /** The brokers' other addresses, separated by commas. */
   private final String advertised;
-  private final Supplier<String> stateName;
   private Admin admin;
 
-  ApplicationGroup(String name, Supplier<String> stateName, Properties client, String advertised) {
+  ApplicationGroup(String name, Properties client, String advertised) {
     this.advertised = advertised;
     this.name = name;
     this.client = client;
-    this.stateName = stateName;
     client.put("client.id", "fams-ops-" + name);
     client.put("default.api.timeout.ms", TIMEOUT_MS);
     client.put("request.timeout.ms", "4000");
@@ -89,46 +86,46 @@ final class ApplicationGroup implements Assignment {
   }
 
   @Override
-  public StateMarker stateMarker() throws Hold {
-    String value = readMarker();
+  public StateMarker stateMarker(String stateName) throws Hold {
+    String value = readMarker(stateName);
     return value == null ? StateMarker.UNKNOWN : value.equals("latest") ? StateMarker.STATELESS : StateMarker.STATEFUL;
   }
 
   @Override
-  public void setStateMarker(boolean hasState) throws Hold {
-    writeMarker(hasState ? "earliest" : "latest");
+  public void setStateMarker(String stateName, boolean hasState) throws Hold {
+    writeMarker(stateName, hasState ? "earliest" : "latest");
   }
 
   @Override
-  public long lastRun() throws Hold {
-    String value = readMarker();
+  public long lastRun(String stateName) throws Hold {
+    String value = readMarker(stateName);
     return value != null && value.startsWith(DURATION) ? Duration.parse(value.substring(DURATION.length())).getSeconds() : 0;
   }
 
   @Override
-  public void setLastRun(long seconds) throws Hold {
-    writeMarker(DURATION + "PT" + seconds + "S");
+  public void setLastRun(String stateName, long seconds) throws Hold {
+    writeMarker(stateName, DURATION + "PT" + seconds + "S");
   }
 
-  private String readMarker() throws Hold {
+  private String readMarker(String stateName) throws Hold {
     try {
-      return marker().read(anyBroker());
+      return marker(stateName).read(anyBroker());
     } catch (IOException | KafkaException e) {
       throw holdFor(e);
     }
   }
 
-  private void writeMarker(String value) throws Hold {
+  private void writeMarker(String stateName, String value) throws Hold {
     try {
-      marker().write(anyBroker(), value);
+      marker(stateName).write(anyBroker(), value);
     } catch (IOException | KafkaException e) {
       throw holdFor(e);
     }
   }
 
   /** See markerGroupOf in src/features/applications/model/principals.ts. */
-  private GroupConfig marker() {
-    return new GroupConfig(client, "fams-ops-state-of-" + stateName.get(), MARKER_KEY);
+  private GroupConfig marker(String stateName) {
+    return new GroupConfig(client, "fams-ops-state-of-" + stateName, MARKER_KEY);
   }
 
   /** In KRaft, the controller that a client is told of is a random live broker. */

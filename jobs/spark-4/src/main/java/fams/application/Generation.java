@@ -19,7 +19,7 @@ final class Generation {
 
   Generation(LaunchSettings settings) throws IOException {
     this.settings = settings;
-    group = new ApplicationGroup(settings.get("name"), settings::stateName, LaunchSettings.load(Paths.get(System.getenv("FAMS_OPS_KAFKA_PROPERTIES"))), settings.get("advertised"));
+    group = new ApplicationGroup(settings.get("name"), LaunchSettings.load(Paths.get(System.getenv("FAMS_OPS_KAFKA_PROPERTIES"))), settings.get("advertised"));
     String location = settings.get("checkpoint");
     HadoopStorage.Client bucket = location.startsWith("/") ? null : HadoopStorage.clientFor(location, storageProperties(settings));
     places = new Places(location, settings.version().resolve("code").toString(), settings.get("workingDirectory"), bucket);
