@@ -22,7 +22,7 @@ const job: Job = {
   partitions: 3,
   cores: 2,
   interval: '500ms',
-  maxRatePerPartition: 2_000_000,
+  maxRatePerPartition: 4_000_000,
   top: 100,
 };
 

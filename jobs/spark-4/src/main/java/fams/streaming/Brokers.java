@@ -44,7 +44,7 @@ final class Brokers {
 
   void read(TopicPartition partition, long from, long until, java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> handler) {
     request("read from " + partition, consumer -> {
-      CommittedRecords.read(consumer, partition, from, until, handler);
+      new CommittedRecords(consumer, partition).read(from, until, handler);
       return null;
     });
   }

@@ -4,7 +4,6 @@ import fams.records.PageView;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.spark.api.java.function.Function;
 import org.apache.spark.streaming.kafka010.OffsetRange;
@@ -16,7 +15,7 @@ import org.apache.spark.streaming.kafka010.OffsetRange;
 final class PartitionCount implements Function<OffsetRange, Sums> {
   private static final long serialVersionUID = 1L;
   /** Consumers are reused across batches, to keep their connections and prefetched records. */
-  private static final Map<TopicPartition, KafkaConsumer<byte[], byte[]>> IDLE_CONSUMERS = new ConcurrentHashMap<>();
+  private static final Map<TopicPartition, CommittedRecords> IDLE_CONSUMERS = new ConcurrentHashMap<>();
   private final HashMap<String, Object> client;
   private final Counting counting;
 
@@ -24,26 +23,26 @@ final class PartitionCount implements Function<OffsetRange, Sums> {
   PartitionCount(Map<String, Object> client, Counting counting) {
     this.counting = counting;
     this.client = new HashMap<>(client);
-    // The consumer prefetches only once its buffer is drained. Large polls let the next fetch overlap with processing.
     this.client.put("max.partition.fetch.bytes", 4 << 20);
-    this.client.put("max.poll.records", 100_000);
+    // Records that wait in a larger poll survive young collections, and are no longer in the CPU's cache when they are counted.
+    this.client.put("max.poll.records", 1000);
   }
 
   @Override
   public Sums call(OffsetRange range) {
     TopicPartition partition = range.topicPartition();
-    KafkaConsumer<byte[], byte[]> cached = IDLE_CONSUMERS.remove(partition);
-    KafkaConsumer<byte[], byte[]> consumer = cached == null ? CommittedRecords.consumer(client) : cached;
+    CommittedRecords cached = IDLE_CONSUMERS.remove(partition);
+    CommittedRecords consumer = cached == null ? new CommittedRecords(CommittedRecords.consumer(client), partition) : cached;
     Sums sums = new Sums(counting);
     try {
-      CommittedRecords.read(consumer, partition, range.fromOffset(), range.untilOffset(),
+      consumer.read(range.fromOffset(), range.untilOffset(),
           record -> sums.add(record.value(), record.timestamp() < 0 ? PageView.NO_TIME : record.timestamp()));
     } catch (RuntimeException failure) {
       consumer.close();
       throw failure;
     }
     // An earlier attempt of this task may have returned its consumer in the meantime.
-    KafkaConsumer<byte[], byte[]> displaced = IDLE_CONSUMERS.put(partition, consumer);
+    CommittedRecords displaced = IDLE_CONSUMERS.put(partition, consumer);
     if (displaced != null) displaced.close();
     return sums;
   }
