@@ -86,6 +86,23 @@ describeGenerations('programs on a lost host', options, ({ bed, fams, kcat, faul
     expect(impact.headline).toMatch(/^applications billing and mailer (cannot reach|are down)/);
   });
 
+  it('are held if their record of the state is emptied', async () => {
+    await fams.succeed('stop', 'billing');
+    await faults.run(2, ['find', dirname(STATE), '-type', 'f', '-exec', 'truncate', '-s', '0', '{}', '+']);
+    expect((await fams.fail(1, 'NOT_READY', 'start', 'billing')).todo.join()).toContain('applications reset billing');
+    await fams.succeed('applications', 'reset', 'billing', '--yes');
+    await fams.succeed('launch', '--yes');
+  });
+
+  it('are held if they change from host to hosts while the host is replaced', async () => {
+    await replaceHost();
+    const { host, ...billing } = program('billing');
+    await fams.writeInventory({ applications: [{ ...billing, hosts: [host] }, program('mailer')] });
+    await fams.exitWith(1, 'launch', '--yes');
+    expect(await states()).toEqual(['billing crit held', 'mailer ok running']);
+    await fams.writeInventory();
+  });
+
   it('are released by one reset', async () => {
     await replaceHost();
     await fams.succeed('applications', 'reset', ...NAMES, '--yes');
@@ -99,6 +116,8 @@ describeGenerations('programs on a lost host', options, ({ bed, fams, kcat, faul
     await expect.poll(async () => (await bed.exec(2, ['test', '-e', lastRun])).code, poll).toBe(0);
     await faults.run(2, ['sh', '-c', 'echo 1700000000 >"$0"', lastRun]);
     await expect.poll(states, poll).toEqual(['billing crit held', 'mailer ok running']);
+    const { checks } = (await fams.exitWith(1, 'verify', '--only', 'application.state')).result;
+    expect(JSON.stringify(checks)).toContain(`delete ${lastRun} on its host`);
     await faults.run(2, ['rm', lastRun]);
     await expect.poll(states, poll).toEqual(['billing ok running', 'mailer ok running']);
   });
@@ -112,17 +131,35 @@ describeGenerations('programs on a lost host', options, ({ bed, fams, kcat, faul
     await fams.succeed('verify', '--fast');
   });
 
-  it('make a backup partial if they write a file in the home directory, until it has moved', async () => {
+  it('make a backup partial if they write a file in the home directory, and are held after a restore without it', async () => {
     const counter = (dir: string): string => `#!/bin/sh\nwhile :; do date +%s >"${dir}/state.txt"; sleep 1; done\n`;
     writeBesideInventory(fams, 'billing.sh', counter('$HOME'));
     await fams.succeed('launch', '--yes');
     const missing = async (): Promise<readonly string[]> => (await fams.run('backup', join(bed.home, 'home'))).result.missing;
     await expect.poll(missing, { timeout: 60_000 }).toEqual([expect.stringContaining('are not saved: /home/fams/state.txt.')]);
     await fams.succeed('stop', 'billing');
+    await faults.run(2, ['mv', '/home/fams/state.txt', '/home/fams/copy']);
+    await fams.run('restore', join(bed.home, 'home'), '--applications', 'billing', '--yes');
+    expect((await fams.fail(1, 'NOT_READY', 'start', 'billing')).what).toContain('was restored without /home/fams/state.txt');
+    await faults.run(2, ['mv', '/home/fams/copy', '/home/fams/state.txt']);
+    await expect.poll(states, { timeout: 90_000, interval: 2000 }).toEqual(['billing ok running', 'mailer ok running']);
+    await fams.succeed('stop', 'billing');
     await faults.run(2, ['mv', '/home/fams/state.txt', dirname(STATE)]);
     writeBesideInventory(fams, 'billing.sh', counter('$FAMS_OPS_CHECKPOINT'));
     await fams.succeed('launch', '--yes');
     await fams.succeed('backup', join(bed.home, 'home'));
+  });
+
+  it('are healthy between two runs of a schedule', async () => {
+    writeBesideInventory(fams, 'report.sh', '#!/bin/sh\necho run >>"$HOME/report.log"\n');
+    await fams.writeInventory({ applications: [...NAMES.map(program), { ...program('report'), every: '10s' }] });
+    await fams.succeed('launch', 'report');
+    const runs = async (): Promise<number> => Number(await faults.run(2, ['grep', '-c', 'run', '/home/fams/report.log']));
+    const deadline = Date.now() + 90_000;
+    while ((await runs()) < 4 && Date.now() < deadline) await fams.succeed('verify', '--fast');
+    expect(await runs()).toBeGreaterThanOrEqual(4);
+    await fams.writeInventory();
+    await fams.succeed('launch', '--yes');
   });
 
   it('are not called finished if their start script leaves a worker behind', async () => {
