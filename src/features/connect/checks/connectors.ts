@@ -43,7 +43,7 @@ function judgeDeclared(connector: Connector, all: readonly DeployedConnector[], 
   const secrets = planSecretFiles(connector, deployed.config, files, {});
   const keys = changedKeys(
     deployed.config,
-    renderConnectorConfig(connector, new Map(secrets.map(({ key, file }) => [key, file])), cluster),
+    renderConnectorConfig(connector, new Map(secrets.map(({ key, file }) => [key, file])), cluster, all),
   );
   const state = reportedTargetState(deployed);
   const problems = [

@@ -4,6 +4,7 @@ import type { Connector, ConnectorConfig } from './settings.js';
 import { deadLetterDefaults } from './connector-topics.js';
 import { withSecretsHidden } from './plain-secrets.js';
 import { clientSettingsOf, isConnectionKey, keystoreReference } from './plugin-clients.js';
+import type { NamedConfig } from './plugins/family.js';
 import { profileOf } from './plugins/registry.js';
 import { userAclsOf } from './principals.js';
 import { withSecretKeys } from './config-values.js';
@@ -42,11 +43,15 @@ const nullPreservingDefaults = (config: ConnectorConfig): ConnectorConfig =>
     ),
   );
 
-/** @param secretFiles by config key */
+/**
+ * @param secretFiles by config key
+ * @param deployed the connectors that stay on the workers
+ */
 export function renderConnectorConfig(
   connector: Connector,
   secretFiles: ReadonlyMap<string, string>,
   cluster: Pick<Cluster, 'name' | 'users' | 'topics' | 'connect'>,
+  deployed: readonly NamedConfig[] = [],
 ): ConnectorConfig {
   // Brokers create no topic on first use, so a source would wait for its topics. -1 is the broker's default.
   const createsTopics = !isSink(connector) && (userAclsOf(connector, cluster).manage ?? []).length > 0;
@@ -63,7 +68,7 @@ export function renderConnectorConfig(
     ...profileOf(connector.config)?.defaults?.(named, { cluster: cluster.name, earlier }),
     ...nullPreservingDefaults(connector.config),
     ...connector.config,
-    ...truncationSettingsOf(named, declared.map(withSecretKeys)),
+    ...truncationSettingsOf(named, declared.map(withSecretKeys), deployed),
     ...clientSettingsOf(connector),
     ...Object.fromEntries([...secretFiles].map(([key, file]) => [key, `\${${providerOf(key)}:${file}}`])),
     ...Object.fromEntries(KEYSTORE_KEYS.map((key) => [key, keystoreReference(connector.name)])),

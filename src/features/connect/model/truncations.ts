@@ -35,9 +35,22 @@ function mayRead({ config }: NamedConfig, source: NamedConfig): boolean {
   return (config['topics.regex']?.trim() ?? '') !== '' || listIn(config['topics']).some(isWritten);
 }
 
-/** Overrides the connector's `transforms`. @param declared all connectors of the inventory */
-export function truncationSettingsOf(connector: NamedConfig, declared: readonly NamedConfig[]): ConnectorConfig {
-  const isFed = isSink(connector) && declared.some((source) => writesTruncations(source) && mayRead(connector, source));
+const passesTruncationsOn = ({ config }: NamedConfig): boolean =>
+  config[`${PREFIX}type`] !== undefined && config[`${PREFIX}obstacle`] === undefined;
+
+/**
+ * Overrides the connector's `transforms`.
+ * @param declared all connectors of the inventory
+ * @param deployed those that stay on the workers. A source that has left the inventory still writes until it is removed
+ */
+export function truncationSettingsOf(
+  connector: NamedConfig,
+  declared: readonly NamedConfig[],
+  deployed: readonly NamedConfig[],
+): ConnectorConfig {
+  const undeclared = deployed.filter(({ name }) => !declared.some((one) => one.name === name));
+  const sources = [...declared.filter(writesTruncations), ...undeclared.filter(passesTruncationsOn)];
+  const isFed = isSink(connector) && sources.some((source) => mayRead(connector, source));
   const support = isFed ? supportOf(connector) : sourceSupportOf(connector);
   if (support === null) return {};
   const { settings = {}, obstacle } = support;

@@ -173,10 +173,11 @@ function connectorActions(
   connector: Connector,
   current: DeployedConnector | undefined,
   secrets: readonly SecretFile[],
-  { cluster, deployed, workers, host }: ConnectorPlanInputs,
+  { cluster, deployed, workers, host, toRemove }: ConnectorPlanInputs,
 ): readonly ActionOfKind<'connector'>[] {
   const { name, state } = connector;
-  const config = renderConnectorConfig(connector, new Map(secrets.map(({ key, file }) => [key, file])), cluster);
+  const staying = deployed?.filter((one) => !toRemove.includes(one.name));
+  const config = renderConnectorConfig(connector, new Map(secrets.map(({ key, file }) => [key, file])), cluster, staying);
   const unusedSecrets = secretFilesOf(name, workers).filter((file) => !secrets.some((secret) => secret.file === file));
   const action = { ...actionHead(host, CONNECT, 'connector', name), name, config, state, unusedSecrets };
   if (deployed === null) return [{ ...action, summary: `create or update connector ${name}` }];

@@ -4,6 +4,7 @@ import { connectorPrincipals } from '../../../../src/features/connect/model/prin
 import type { ConnectorConfig } from '../../../../src/features/connect/model/settings.js';
 import { reviewChanges } from '../../../../src/features/connect/plan/changes.js';
 import { unknownClassErrors } from '../../../../src/features/connect/plan/config-errors.js';
+import { planConnectors } from '../../../../src/features/connect/plan/connectors.js';
 import { clusterWith, deployedFrom, mysqlSource, postgresSource, sink } from '../../../support/connect/connect-inventory.js';
 
 const JDBC = { 'connector.class': 'io.debezium.connector.jdbc.JdbcSinkConnector', topics: 'db.public.orders', 'delete.enabled': 'true' };
@@ -32,6 +33,15 @@ it.each([
   [{ 'skipped.operations': 't' }, JDBC, 'unchanged', 'unchanged'],
 ])('a source with %j and a sink with %j: %s, %s', (source, ofSink, ...expected) => {
   expect(configsOf(source, ofSink).map(handlingIn)).toEqual(expected);
+});
+
+it('lets a sink apply a TRUNCATE as long as its source runs outside the inventory', () => {
+  const deployed = deployedFrom(clusterWith([postgresSource('a'), sink('b', JDBC)]));
+  const handlingAfter = (...toRemove: readonly string[]): readonly string[] =>
+    planConnectors({ cluster: clusterWith([sink('b', JDBC)]), deployed, workers: new Map(), host: 'n1', env: {}, toRemove })
+      .connectors.actions.filter((action) => action.kind === 'connector')
+      .map(({ config }) => handlingIn(config));
+  expect([handlingAfter(), handlingAfter('a')]).toEqual([[], ['unchanged']]);
 });
 
 it('asks for no plugin of fams-ops when a source leaves the inventory', () => {
