@@ -81,7 +81,7 @@ export function situationOf(reports: readonly CheckReport[], observation: Observ
     check.subject === 'cluster' && kafkaRoles.some((role) => [check.of].flat().includes(role) || report.target.endsWith(`/${role}`));
   return {
     effects: [
-      ...withReducedApplications([...declared, ...effectsOnApplications(lostHosts, resolved)], resolved),
+      ...withReducedApplications([...declared, ...effectsOnApplications(lostHosts, resolved)], lostHosts, resolved),
       ...[...offline, ...rejecting].map((target): Effect => ({ kind: 'writes-fail', target })),
       ...effectsOnBrokers(lostHosts, downServices, observation),
     ],
@@ -184,13 +184,23 @@ const effectsOnApplications = (lostHosts: Situation['lostHosts'], { instances }:
       : [];
   });
 
+/** The deployment record answers for an application that the inventory lacks. */
+function hostsOfApplication(component: string, { instances, deploymentRecord }: ResolvedCluster): readonly HostName[] {
+  const declared = instances.filter((one) => one.component === component).map(({ host }) => host.name);
+  return declared.length > 0 ? declared : deploymentRecord.deployments.filter((one) => one.component === component).map(({ host }) => host);
+}
+
 /** While one of its instances works, an application has only lost capacity. */
-function withReducedApplications(effects: readonly Effect[], { instances }: ResolvedCluster): readonly Effect[] {
+function withReducedApplications(
+  effects: readonly Effect[],
+  lostHosts: Situation['lostHosts'],
+  resolved: ResolvedCluster,
+): readonly Effect[] {
   const affected = new Set(effects.filter(({ kind }) => kind.startsWith('application-')).map(({ target }) => target));
   return effects.map((effect) => {
     const component = effect.target.split('/')[1] ?? '';
-    const own = affected.has(effect.target) && isApplication(component) ? instances.filter((one) => one.component === component) : [];
-    const working = own.filter(({ host }) => !affected.has(`${host.name}/${component}`) && !affected.has(host.name));
+    const own = affected.has(effect.target) && isApplication(component) ? hostsOfApplication(component, resolved) : [];
+    const working = own.filter((host) => !affected.has(`${host}/${component}`) && !affected.has(host) && !lostHosts.has(host));
     // An instance that has crashed recently may well be serving.
     const isLost = effect.kind.startsWith('application-') && effect.kind !== 'application-unstable';
     const isReduced = isLost && working.length > 0 && working.length < own.length;

@@ -136,6 +136,14 @@ it('counts the working instances of a service', () => {
   expect(headlineOf(finding('warn', 'application.state', 'n1/app-api', 'starting'))).toContain('api is not running steadily');
 });
 
+it('counts the working instances of a service that the inventory lacks', () => {
+  const deployments = ['n1', 'n3'].map((host) => ({ component: 'app-api' as const, host }));
+  const cluster = { ...resolved, deploymentRecord: { ...resolved.deploymentRecord, deployments } };
+  const findings = [finding('crit', 'host.deployments', 'n1/app-api', 'stopped')];
+  expect(impactIn(healthy(resolved), findings, cluster).headline).toBe('application api works on 1 of 2 hosts. Kafka is healthy.');
+  expect(impactIn(oneDown, findings, cluster).headline).toMatch(/^application api is down\./);
+});
+
 it('does not vouch for the clients without the checks of Kafka', () => {
   const { checks, skipped } = selectChecks(allChecks, { fast: true, only: ['host.ssh'] });
   const reports = [...judge(checks, { evidence: oneDown, ms: {} }, resolved), ...skipped];
