@@ -218,5 +218,20 @@ describeCluster(
       await fams.succeed('launch', '--yes');
       expect(await faults.run(1, ['cat', `${work}/state.txt`])).toMatch(/^run\nupdate/);
     });
+
+    it('reports the update of a lasting program that exits with 0 at once, until it is meant to end', async () => {
+      const job = { name: 'job', type: 'command' as const, file: 'job.sh' };
+      writeBesideInventory(fams, job.file, '#!/bin/sh\nsleep 600\n');
+      await fams.writeInventory({ applications: [job] });
+      await fams.succeed('launch', '--yes');
+      const findProof = ['find', BASE, '-path', '*/app-job.versions/*', '-name', 'proven', '-newer', `${work}/state.txt`];
+      await expect.poll(() => faults.run(1, findProof), POLL).not.toBe('');
+      writeBesideInventory(fams, job.file, '#!/bin/sh\necho wrong password\n');
+      expect((await fams.run('launch')).code).not.toBe(0);
+      expect(await finding()).toMatchObject({ status: 'warn', value: 'ended' });
+      await fams.writeInventory({ applications: [{ ...job, restart: 'on-failure' }] });
+      await fams.succeed('launch');
+      await fams.healthy();
+    });
   },
 );

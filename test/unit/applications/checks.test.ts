@@ -65,7 +65,7 @@ it.each<[RegExp, Parameters<typeof problems>]>([
     ],
   ],
   [/^warn: .* background processes/, [FINISHED, { hasLeftProcesses: true }]],
-  [/^warn: has exited with 0 after a long run/, [FINISHED, { hasRunLong: true }]],
+  [/^warn: has exited with 0 and is not restarted/, [FINISHED, { hasRunLong: true }]],
   [/^warn: .* none of the brokers' addresses/, [{}, {}, {}, { brokers: `${HOSTS[0]}:1` }]],
   [/^crit: is not running/, [{ state: 'stopped', pid: null }, {}]],
   [/^warn: no query uses the state in .*old/, [{}, { unusedCheckpoint: '/checkpoints/totals/old/' }]],

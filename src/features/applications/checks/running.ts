@@ -56,7 +56,7 @@ const applicationState = check({
     'Checks that each application of the inventory is running or has finished. It is critical if its host has lost it, or if it is in a crash loop ' +
     '(crashLoopRestarts restarts, and up for less than steadySeconds, or than twice its last run of up to ten minutes), has not reported its state for silentSeconds, or is held back ' +
     'because its checkpoint is missing or does not fit the cluster, or because it has filled the disk of a broker. With ready, it is critical if ' +
-    'the probe has failed for unreadySeconds. It warns if a program without Spark and without restart has exited with 0 after more than a minute, if an update is unfinished, or has failed, so that an earlier version runs, ' +
+    'the probe has failed for unreadySeconds. It warns if a program without Spark and without restart has exited with 0 and has ever run for a minute, if an update is unfinished, or has failed, so that an earlier version runs, ' +
     'and if a failover or a restore has left the application to "fams-ops launch". On a standby, and before the first launch of a new ' +
     'cluster, the check is skipped. With every, a failed run is critical. A run that is overdueSeconds late is a warning, and critical ' +
     'after another interval.',
@@ -143,7 +143,7 @@ function judgeFinished({ application, host, paths, target }: Observed): Finding 
   // A consumer in a pipeline, or one that catches every error, also exits with 0. A restart could make an import run twice.
   if (last?.hasRunLong === true && application.isMeantToEnd !== true) {
     const fix = remedy`If it should keep running, give it restart: always and run ${conditional(ops.launch)}. If it is meant to end, give it restart: on-failure, which does not run it again.`;
-    return warn(target, 'ended', 'has exited with 0 after a long run, and is not restarted', fix);
+    return warn(target, 'ended', 'has exited with 0 and is not restarted, although it used to keep running', fix);
   }
   return ok(target, 'finished', 'has finished with exit code 0');
 }

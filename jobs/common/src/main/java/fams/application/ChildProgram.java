@@ -34,7 +34,7 @@ final class ChildProgram implements Workload {
   private final RollingLog log;
   private final Assignment assignment;
   private final Versions versions;
-  private final boolean wasProvenBefore;
+  private final boolean hasRunLongBefore;
   private final Path scratch = Paths.get(System.getProperty("java.io.tmpdir"));
   /** These three are null without `ready`. */
   private final ReadinessProbe probe;
@@ -56,7 +56,7 @@ final class ChildProgram implements Workload {
     this.log = log;
     this.assignment = assignment;
     this.versions = versions;
-    wasProvenBefore = versions.wasProven();
+    hasRunLongBefore = versions.hasAnyRunLong();
     String port = settings.get("ready.port");
     probe = port.isEmpty() ? null : new ReadinessProbe(Integer.parseInt(port), settings.get("ready.path"), settings.get("address"));
     readiness = probe == null ? null : new Readiness(settings.runFile("unready"), versions.current());
@@ -189,7 +189,7 @@ final class ChildProgram implements Workload {
   @Override
   public void describe(Json state) {
     if (Files.exists(settings.runFile("leftover"))) state.raw("hasLeftProcesses", "true");
-    if (wasProvenBefore || Launcher.workingMs() >= SHORT_RUN_MS) state.raw("hasRunLong", "true");
+    if (hasRunLongBefore || Launcher.workingMs() >= SHORT_RUN_MS) state.raw("hasRunLong", "true");
     String problem = probe == null || !isRunning() ? null : readiness.problem();
     if (problem != null) {
       state.put("reason", problem).put("unreadyMs", Launcher.workingMs() - readiness.sinceMs());

@@ -29,9 +29,18 @@ final class Versions {
     return Files.exists(directory.resolve("proven"));
   }
 
+  /** Whether this version, or one that it has replaced, was proven by running for long. A scheduled one is proven by a single run. */
+  boolean hasAnyRunLong() throws IOException {
+    for (String name : fallbackNames()) {
+      Path version = directory.resolveSibling(name);
+      if (Files.exists(version.resolve("proven")) && !LaunchSettings.load(version.resolve("version.properties")).containsKey("everyMs")) return true;
+    }
+    return wasProven();
+  }
+
   /** By this launcher or an earlier one, and it has not failed since. */
   boolean wasReady() throws IOException {
-    return Arrays.asList(String.valueOf(LocalFiles.read(fallbacks())).split("\n")).contains(current());
+    return fallbackNames().contains(current());
   }
 
   /** A version that has started on an idle topic may still fail at its first record, so the earlier ones stay. */
@@ -39,8 +48,7 @@ final class Versions {
     if (wasProven()) markProven();
     if (isReady) return;
     String name = current();
-    String text = LocalFiles.read(fallbacks());
-    List<String> names = new ArrayList<>(Arrays.asList(text == null ? new String[0] : text.split("\n")));
+    List<String> names = fallbackNames();
     names.remove(name);
     names.add(0, name);
     while (names.size() > MAX_FALLBACKS) names.remove(MAX_FALLBACKS - 1);
@@ -61,6 +69,11 @@ final class Versions {
   /** For an exit that says nothing about the version. */
   void cancelTrial() throws IOException {
     Files.deleteIfExists(trial);
+  }
+
+  private List<String> fallbackNames() throws IOException {
+    String text = LocalFiles.read(fallbacks());
+    return new ArrayList<>(Arrays.asList(text == null ? new String[0] : text.split("\n")));
   }
 
   private Path fallbacks() {

@@ -38,6 +38,17 @@ public class VersionsTest {
   }
 
   @Test
+  public void anUpdateKnowsThatAnEarlierVersionHasRunLong() throws IOException {
+    start("scheduled").markProven();
+    LocalFiles.replace(file("versions/scheduled/version.properties"), "everyMs=8000", false);
+    start("short").markReady();
+    assertFalse(start("proven").hasAnyRunLong());
+    start("proven").markProven();
+    for (String version : new String[] {"a", "b", "c"}) start(version).markReady();
+    assertTrue(start("d").hasAnyRunLong());
+  }
+
+  @Test
   public void aProvenVersionIsTheOnlyFallbackAlsoWhenItReturns() throws IOException {
     start("proven").markProven();
     start("a").markReady();
