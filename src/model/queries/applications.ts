@@ -1,5 +1,6 @@
 // Each application of the inventory is a component of its own, so that every command can name it. See src/features/applications.
 import type { ComponentName } from '../cluster.js';
+import type { PlacedInstance } from '../resolved.js';
 
 const PREFIX = 'app-';
 
@@ -11,6 +12,9 @@ export const ANY_APPLICATION: ApplicationComponent = 'app-*';
 export const applicationComponentOf = (name: string): ApplicationComponent => `${PREFIX}${name}`;
 
 export const isApplication = (component: string): component is ApplicationComponent => component.startsWith(PREFIX);
+
+/** It has a new process for each run, and none for a moment between two. */
+export const isScheduledApplication = ({ layout }: PlacedInstance): boolean => layout.scheduledGroups !== undefined;
 
 export const applicationNameOf = (component: string): string => component.slice(PREFIX.length);
 

@@ -1,6 +1,6 @@
 // host.open-files: checks file descriptor usage. A JVM that runs out of descriptors stops serving but does not exit.
 import { crit, notCompared, ok, unknown, warn, remedy, ops, conditional, check, facts, on, reads } from '../../model/checks/check.js';
-import { isApplication } from '../../model/queries/applications.js';
+import { isScheduledApplication } from '../../model/queries/applications.js';
 
 const CONNECTIONS_BY_CLIENT = `ss -Htn state established | awk '{ sub(/:[0-9]+$/, "", $4); print $4 }' | sort | uniq -c | sort -n | tail`;
 
@@ -13,7 +13,8 @@ export const hostOpenFiles = check({
     'Compares the open files of each running process with its own limit. A broker keeps a few files open per log segment and one per ' +
     'connection. At the limit, it refuses clients and may halt.',
   judge: ({ facts }, _resolved, placed, limits) =>
-    placed.flatMap(({ instance }) => {
+    placed.flatMap((one) => {
+      const { instance } = one;
       const name = instance.host.name;
       const service = facts.get(name)?.services[instance.component];
       const target = `${name}/${instance.component}`;
@@ -21,9 +22,8 @@ export const hostOpenFiles = check({
       const { openFiles, openFilesLimit, state } = service;
       if (state !== 'running') return [ok(target, null, 'is not running, so it has no open files')];
       const fix = remedy`A client that leaks connections is the usual cause: ${on(name, reads('sh -c', CONNECTIONS_BY_CLIENT))} counts them by address. Otherwise increase "ulimit -n" for the user there, then run ${conditional(ops.restart(instance.component, name))}.`;
-      // A scheduled application has a new process for each run.
-      if ((openFiles === null || openFilesLimit === null) && isApplication(instance.component))
-        return [notCompared(target, 'its process has just ended, or cannot be read')];
+      if ((openFiles === null || openFilesLimit === null) && isScheduledApplication(one))
+        return [notCompared(target, 'its scheduled run may just have ended')];
       if (openFiles === null || openFilesLimit === null)
         return [unknown(target, 'could not read the number of open files', `Check /proc/${String(service.pid)}/limits on ${name}.`)];
       const percent = Math.round((openFiles / openFilesLimit) * 100);

@@ -15,7 +15,7 @@ import {
   facts,
 } from '../../model/checks/check.js';
 import { isCrashLooping, SLOW_LOOP_SECONDS, uptimeSecondsOf } from '../../model/queries/crash-loops.js';
-import { isApplication } from '../../model/queries/applications.js';
+import { isApplication, isScheduledApplication } from '../../model/queries/applications.js';
 import type { Unprovisioned } from '../../model/unprovisioned.js';
 import { formatList, pluralize } from '../../util/text.js';
 import { allDamagedFiles, failureCauseOf, isListening } from '../../plan/repair/damage.js';
@@ -155,8 +155,7 @@ function judgeService(placed: PlacedInstance, host: HostFacts, limits: typeof LI
     return warn(target, 'stopped', 'was stopped intentionally', hasRole ? RELAUNCH_REMEDY : start);
   }
   if (service.state === 'starting') {
-    // So is a scheduled one between two runs, which application.state can tell.
-    if (isApplication(component) && service.restarts === 0 && cause === null) return ok(target, 'starting', 'is about to start');
+    if (isScheduledApplication(placed) && service.restarts === 0 && cause === null) return ok(target, 'starting', 'is about to start');
     const restarts = service.restarts === 0 ? '' : ` after ${pluralize(service.restarts, 'restart')}`;
     const fix = remedy`${logs} and fix any errors. ${conditional(ops.start(component, host.host))} starts it immediately.`;
     return warn(target, 'starting', `is not running yet${restarts}: ${cause ?? 'its supervisor is about to start it'}`, moreHeap ?? fix);
