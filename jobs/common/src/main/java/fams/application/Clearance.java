@@ -138,7 +138,7 @@ final class Clearance {
     if (!stateName.equals(markedName) && hasState()) {
       for (String name : settings.stateNames()) generation.assignment().setStateMarker(name, true);
       markedName = stateName;
-    } else if (markedName != null && launcher.fileElsewhere.wasOfAnother() && !hasState()) {
+    } else if (markedName != null && launcher.fileElsewhere.hasOtherWriter() && !hasState()) {
       for (String name : settings.stateNames()) generation.assignment().setStateMarker(name, false);
       markedName = null;
     }

@@ -24,7 +24,7 @@ final class FileElsewhere {
   private final NamedFiles named;
   private final DiskWrites diskWrites = new DiskWrites(DiskWrites.writebackMs());
   private volatile String found;
-  private volatile boolean wasOfAnother;
+  private volatile boolean hasOtherWriter;
 
   FileElsewhere(LaunchSettings settings, Processes processes, Path home, List<Path> sharedRoots) throws IOException {
     record = settings.runFile("elsewhere");
@@ -76,8 +76,8 @@ final class FileElsewhere {
   }
 
   /** Whether a file that was found has turned out to be written by something else. */
-  boolean wasOfAnother() {
-    return wasOfAnother;
+  boolean hasOtherWriter() {
+    return hasOtherWriter;
   }
 
   synchronized void look() throws IOException {
@@ -87,7 +87,7 @@ final class FileElsewhere {
     if (earlier != null) {
       if (!named.hasChanged(Paths.get(earlier)) || writing != DiskWrites.Writing.NO) return;
       found = null;
-      wasOfAnother = true;
+      hasOtherWriter = true;
       Files.deleteIfExists(record);
       return;
     }
@@ -95,7 +95,7 @@ final class FileElsewhere {
     Path file = open == null ? named.findWritten(writing) : Paths.get(open);
     if (file == null) return;
     found = file.toString();
-    wasOfAnother = false;
+    hasOtherWriter = false;
     LocalFiles.replace(record, found, false);
   }
 }
