@@ -82,7 +82,7 @@ const applicationSchema = z.strictObject({
     .meta({
       description:
         'always: also restart the application after exit code 0. That is the default with hosts or ready. on-failure: it is meant to end. ' +
-        'Without this key, exit code 0 ends it too, but verify warns if a program without Spark has run for over a minute.',
+        'Without this key, exit code 0 ends it too, but verify warns if a program without Spark has ever run for a minute.',
     })
     .optional(),
   every: validatedStringSchema(validateInterval, 'Run an application that ends again at this interval, such as 1h.').optional(),

@@ -63,7 +63,7 @@ const stateSchema = z.object({
   unreadyMs: z.number().exactOptional(),
   /** Whether the program has exited with 0 while others of its processes were running, which were then stopped. */
   hasLeftProcesses: z.boolean().exactOptional(),
-  /** Whether this version of a plain program has run for over a minute at a time. */
+  /** Whether a plain program has run for a minute at a time, in this version or in one that it has replaced. */
   hasRunLong: z.boolean().exactOptional(),
   resources: resourcesSchema.exactOptional(),
   webUrl: z.string().exactOptional(),
