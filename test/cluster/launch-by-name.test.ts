@@ -64,6 +64,16 @@ describeCluster('several applications', options, ({ bed, fams, faults }) => {
     expect(todo).toContain('Deployed successfully: mailer.');
   });
 
+  it('no longer expects one that a failed launch has uninstalled', async () => {
+    const others = [application('audit', 'crashes'), application('billing', 'crashes'), application('mailer', 'waits')];
+    await declare(...others, application('retired', 'runs'));
+    await fams.succeed('launch', 'retired');
+    await declare(...others);
+    await fams.fail(1, 'ACTIONS_FAILED', 'launch', '--yes');
+    expect(await faults.run(2, ['ls', '/home/fams/.fams-ops/fams/bin'])).not.toContain('app-retired.run');
+    await fams.exitWith(0, 'verify', '--only', 'host.deployments');
+  });
+
   it('deploys one by name, whatever is wrong with the others', async () => {
     const before = await snapshotOf('mailer');
     const unfit = { ...application('mailer', 'runs'), file: 'missing.jar', secretsEnv: { KEY: 'UNSET_KEY' } };

@@ -1,5 +1,5 @@
 // Random histories of launches that are killed, and of hosts that are replaced. Invariant: each streaming service that has ever started is
-// in the deployment record, as read from any majority of the hosts, until a complete launch without it.
+// in the deployment record, as read from any majority of the hosts, until a launch without it has removed it.
 import { expect, it } from 'vitest';
 import type { Cluster, HostName } from '../../src/model/cluster.js';
 import { deploymentName } from '../../src/model/deployments.js';
@@ -71,6 +71,20 @@ it('forgets a removed service whose host has lost it, and nothing else', async (
     describeEnd(await runToEnd(sim.world, sim.attempt(requested('launch'), 'alice', {}, withoutProducer(sim.cluster))));
   expect(recordWithout('10.0.0.1', sim)).toEqual(all);
   expect([await launch(), await launch()]).toEqual([expect.stringMatching(/^changed/), 'unchanged, 0 changes']);
+  expect(recordWithout('10.0.0.1', sim)).toEqual(all.filter((name) => name !== '10.0.0.3/producer'));
+});
+
+it('forgets a service that a failed launch has stopped', async () => {
+  const sim = await provisioned(1);
+  const { world, cluster } = sim;
+  await sim.repeat(requested('launch'));
+  const all = runningIn(sim).toSorted();
+  world.crash('10.0.0.1', 'spark-master');
+  const onStep = (): void => {
+    if (world.machine('10.0.0.3').processOf('producer') === null && world.machine('10.0.0.1').up) world.powerOff('10.0.0.1');
+  };
+  const end = await runToEnd(world, sim.attempt(requested('launch'), 'alice', { onStep }, withoutProducer(cluster)));
+  expect(describeEnd(end)).not.toMatch(/^changed/);
   expect(recordWithout('10.0.0.1', sim)).toEqual(all.filter((name) => name !== '10.0.0.3/producer'));
 });
 

@@ -7,6 +7,7 @@ import { AppError } from '../../errors/app-error.js';
 import type { Cluster, Host } from '../../model/cluster.js';
 import type { DeploymentTier } from '../../model/component.js';
 import { deploymentName, isDeployed, type Deployment, type DeploymentRecord } from '../../model/deployments.js';
+import type { EventSink } from '../../model/event.js';
 import type { Stage } from '../../model/plan/action.js';
 import type { Consequence } from '../../model/plan/consequence.js';
 import {
@@ -54,6 +55,12 @@ function removedBy(plan: DeploymentPlan, run: Scope): readonly Deployment[] {
   return plan.observation.resolved.deploymentRecord.deployments.filter(
     (one) => isDestroyed(one.host, run) || (isLaunchedBy(one, plan, run) && !isDeployed(placed, one.component, one.host)),
   );
+}
+
+/** Without an action, as on a lost host, only a complete run removes an instance. */
+function hasCompletedActions({ component, host }: Deployment, { stages }: DeploymentPlan, completedIds: ReadonlySet<string>): boolean {
+  const own = stages.flatMap(({ actions }) => actions).filter((action) => action.component === component && action.host === host);
+  return own.length > 0 && own.every(({ id }) => completedIds.has(id));
 }
 
 const hasConfDir = (host: Host, { observation: { resolved, facts } }: Pick<DeploymentPlan, 'observation'>): boolean =>
@@ -127,12 +134,12 @@ export async function withDeploymentsRecorded<T>(
   plan: DeploymentPlan,
   run: Scope,
   context: ApplyContext,
-  work: () => Promise<T>,
+  work: (sink: EventSink) => Promise<T>,
 ): Promise<T> {
   const { cluster, deploymentRecord: record } = plan.observation.resolved;
   const isLaunch = plan.appliesTier === 'streaming';
   // Only `launch` knows what should run, so nothing else may make a damaged record look whole.
-  if (record.damaged.length > 0 && !isLaunch) return work();
+  if (record.damaged.length > 0 && !isLaunch) return work(context.sink);
   const copies = new RecordCopies(plan.observation, context);
   const [started, removed] = [startedBy(plan, run), removedBy(plan, run)];
   const own = { deployments: record.deployments.filter(({ isCarried }) => isCarried !== true) };
@@ -144,11 +151,19 @@ export async function withDeploymentsRecorded<T>(
   const upToDate = installed.filter((host) => !outdated.includes(host));
   context.signal.throwIfAborted();
   if (isLaunch && added.length > 0 && !isQuorumMajority(upToDate, cluster)) throw notRecorded(outdated);
+  const completedIds = new Set<string>();
   try {
-    const result = await work();
+    const result = await work((event) => {
+      if (event.kind === 'action-ends' && (event.result === 'changed' || event.result === 'ok')) completedIds.add(event.action.id);
+      context.sink(event);
+    });
     // An adopted instance that this release has launched gets an entry of its own.
     deployments = [...deployments.filter((one) => !removed.includes(one)), ...started.filter((one) => isLaunchedBy(one, plan, run))];
     return result;
+  } catch (error) {
+    // One broken application fails the whole launch, after the removed ones are gone.
+    if (isLaunch) deployments = deployments.filter((one) => !(removed.includes(one) && hasCompletedActions(one, plan, completedIds)));
+    throw error;
   } finally {
     const changed = new Set(plan.stages.flatMap(({ actions }) => actions.map(({ host }) => host)));
     const fresh = cluster.hosts.filter((host) => changed.has(host.name) && !hasConfDir(host, plan) && !isDestroyed(host.name, run));

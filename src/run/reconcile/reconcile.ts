@@ -279,6 +279,8 @@ function applyPlan<R extends object>(
     signal,
     planLate: decideLate,
   };
-  const apply = () => withToolVersionRecorded(stages, observation.facts, context, () => applyStages(stages, context));
-  return withDeploymentsRecorded(prepared, run, context, () => withInventoryRecorded(prepared, run, context, apply));
+  return withDeploymentsRecorded(prepared, run, context, (recordingSink) => {
+    const apply = () => applyStages(stages, { ...context, sink: recordingSink });
+    return withInventoryRecorded(prepared, run, context, () => withToolVersionRecorded(stages, observation.facts, context, apply));
+  });
 }
