@@ -57,6 +57,7 @@ it.each<[RegExp, Parameters<typeof problems>]>([
   [/^crit: is held back, because it is missing/, [{}, { state: 'held', cause: 'checkpoint', reason: 'it is missing' }]],
   [/^warn: its next run is .* overdue/, [{}, { schedule: schedule(600) }]],
   [/^crit: its next run is .* overdue/, [{}, { schedule: schedule(4000) }]],
+  [/^crit: its next run is .* overdue; it was started again/, [{}, { schedule: { ...schedule(4000), startedAt: ago(5) } }]],
   [
     /^crit: its last run has failed: KeyError/,
     [

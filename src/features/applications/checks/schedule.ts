@@ -23,7 +23,13 @@ export function judgeSchedule({ failure, nextAt, startedAt, everyMs }: ScheduleS
   }
   const lateMs = ageByHostClockMs(nextAt, host);
   if (lateMs <= overdueSeconds * 1000) return ok(target, isWaiting ? 'waiting' : 'running', next);
-  const message = `its next run is ${formatSecondsOrMinutes(lateMs)} overdue${isWaiting ? '' : `, because the one of ${startedAt ?? ''} has not ended`}`;
+  const judge = lateMs > everyMs + overdueSeconds * 1000 ? crit : warn;
+  const overdue = `its next run is ${formatSecondsOrMinutes(lateMs)} overdue`;
+  if (!isWaiting && startedAt !== undefined && startedAt > nextAt) {
+    const fix = remedy`Check ${ops.logs(component)}. This passes once a run succeeds. If it hangs again, fix the cause and run ${conditional(ops.launch)}.`;
+    return judge(target, 'overdue', `${overdue}; it was started again at ${startedAt}, and has not ended`, fix);
+  }
+  const message = `${overdue}${isWaiting ? '' : `, because the one of ${startedAt ?? ''} has not ended`}`;
   const fix = remedy`Check ${ops.logs(component)}. If it hangs, run ${conditional(ops.restart(component))}. Otherwise raise every, or remove it for a program that never ends.`;
-  return (lateMs > everyMs + overdueSeconds * 1000 ? crit : warn)(target, 'overdue', message, fix);
+  return judge(target, 'overdue', message, fix);
 }

@@ -27,7 +27,7 @@ const querySchema = z.object({
 
 const scheduleSchema = z.object({
   everyMs: z.number(),
-  /** When the next run is due. */
+  /** When the next run is due. If a run is overdue, a restart does not change it. */
   nextAt: z.string(),
   /** The start of the current or last run of this version. */
   startedAt: z.string().exactOptional(),

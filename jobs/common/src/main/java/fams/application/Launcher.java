@@ -197,6 +197,7 @@ public final class Launcher {
 
   private void writeState() {
     Hold reason = clearance.hold;
+    if (schedule != null) quietly(() -> schedule.recordOverrun(System.currentTimeMillis()));
     status.write(isHeld(reason, startedNs != 0) ? "held" : isStopping ? "stopping" : isWaiting ? "waiting" : isReady ? "running" : "starting", reason, state -> {
       if (startedNs != 0 && settings.usesSpark()) state.put("appId", JobWatch.appId()).put("webUrl", generation.webUrl());
       if (reason != null && reason.problem == Hold.Problem.REVERTED) state.put("problem", reason.problem.label()).put("acceptFile", settings.runFile("last-run").toString());

@@ -15,6 +15,7 @@ import java.util.Properties;
 final class Schedule {
   private static final long FIRST_RETRY_MS = 60_000;
   private static final String PREVIOUS = "previous.";
+  private static final String OVERDUE_SINCE = "overdueSince";
   private static final int MAX_DOUBLINGS = 20;
 
   private final LaunchSettings settings;
@@ -56,6 +57,7 @@ final class Schedule {
       record.put("succeededAt", Long.toString(Files.getLastModifiedTime(succeeded).toMillis()));
       record.remove("failure");
       record.remove("failures");
+      record.remove(OVERDUE_SINCE);
     } else if (Files.exists(exit) && Files.getLastModifiedTime(exit).compareTo(Files.getLastModifiedTime(file)) >= 0) {
       long failures = number("failures");
       dueAt = Math.max(now, Math.min(nextRegularAt(), now + (FIRST_RETRY_MS << Math.min(failures, MAX_DOUBLINGS))));
@@ -94,8 +96,16 @@ final class Schedule {
     write();
   }
 
+  /** A run that outlasts its interval stays overdue until one succeeds. Otherwise a restart would hide a hang for two more intervals. */
+  synchronized void recordOverrun(long now) throws IOException {
+    if (now <= dueAt || !"running".equals(record.getProperty("outcome")) || record.containsKey(OVERDUE_SINCE)) return;
+    record.put(OVERDUE_SINCE, Long.toString(dueAt));
+    write();
+  }
+
   synchronized Json describe() {
-    return new Json().put("everyMs", settings.everyMs()).put("nextAt", Timestamps.iso(dueAt)).put("startedAt", time("startedAt"))
+    boolean isOverdue = record.containsKey(OVERDUE_SINCE) && !record.containsKey("failure");
+    return new Json().put("everyMs", settings.everyMs()).put("nextAt", Timestamps.iso(isOverdue ? number(OVERDUE_SINCE) : dueAt)).put("startedAt", time("startedAt"))
         .put("succeededAt", time("succeededAt")).put("failure", record.getProperty("failure"));
   }
 

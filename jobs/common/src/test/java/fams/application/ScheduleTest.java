@@ -4,6 +4,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
+import fams.streaming.Timestamps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.FileTime;
@@ -62,6 +63,37 @@ public class ScheduleTest {
       update.beginRun("bad", MINUTE);
     }
     assertTrue(new Schedule(settings(0), MINUTE).isDue(HOUR));
+  }
+
+  @Test
+  public void staysOverdueThroughRestartsUntilARunSucceeds() throws IOException {
+    Schedule hung = new Schedule(settings(0), 0);
+    hung.beginRun("v", 0);
+    hung.recordOverrun(HOUR + 1);
+    for (long now : new long[] {3 * HOUR, 4 * HOUR}) {
+      Schedule restarted = new Schedule(settings(0), now);
+      assertNextAt(HOUR, restarted);
+      restarted.beginRun("v", now);
+      assertNextAt(HOUR, restarted);
+    }
+    Files.createFile(settings(0).runFile("succeeded"));
+    assertNextAt(5 * HOUR, new Schedule(settings(0), 4 * HOUR + MINUTE));
+  }
+
+  @Test
+  public void isNotOverdueAfterTheInterruptionOfATimelyRun() throws IOException {
+    Schedule first = new Schedule(settings(0), 0);
+    first.beginRun("v", 0);
+    first.recordOverrun(MINUTE);
+    Schedule later = new Schedule(settings(0), 9 * HOUR);
+    later.recordOverrun(9 * HOUR + 1);
+    later.beginRun("v", 9 * HOUR + 1);
+    assertNextAt(10 * HOUR + 1, later);
+  }
+
+  private static void assertNextAt(long expected, Schedule schedule) {
+    String state = schedule.describe().toString();
+    assertTrue(state, state.contains("\"nextAt\":\"" + Timestamps.iso(expected)));
   }
 
   @Test
