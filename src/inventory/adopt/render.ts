@@ -40,7 +40,7 @@ function userLines({ name, subject, grants: { names }, quota, isPending }: Adopt
     ...mappingField('describe', [...list('topics', 'describedTopics'), ...list('groups', 'describedGroups'), ...cluster]),
     ...mappingField(
       'quota',
-      Object.entries(quota).map(([key, rate]) => [key, sizeText(rate)]),
+      Object.entries(quota).map(([key, rate]) => [key, sizeText(rate).replace(/^\d{1,3}$/, '$&B')]),
     ),
   ]);
   return isPending ? lines.map((line) => `  # ${line.slice(2)}`) : lines;

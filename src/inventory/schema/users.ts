@@ -47,9 +47,17 @@ const validateByteRate: FieldValidator = (text) =>
     ? undefined
     : { message: 'is not a valid rate', hint: 'Use bytes per second, such as 500kB, 5MB or 1GiB.' };
 
+/** A lower rate stops every client, so such a number has almost certainly lost its unit. */
+const MIN_RATE_WITHOUT_UNIT = 1000;
+
 const rateSchema = (direction: string) =>
   z
     .union([z.int().min(1).max(999_999_999_999), validatedStringSchema(validateByteRate, 'A size with a unit.')])
+    .check(({ value, issues }) => {
+      if (typeof value !== 'number' || value < 1 || value >= MIN_RATE_WITHOUT_UNIT) return;
+      const hint = `Write ${value}MB, or ${value}B if you mean bytes per second.`;
+      issues.push({ code: 'custom', input: value, message: 'has no unit, and would stop the clients of this user', params: { hint } });
+    })
     .meta({ description: `Bytes per second that the user may ${direction} each broker, such as 5MB.` })
     .optional();
 

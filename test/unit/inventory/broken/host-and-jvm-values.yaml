@@ -5,4 +5,4 @@ hosts:
   - 10.0.0.3
 kafka: { version: 4.4.0, jvmOptions: [-Xmx6g, -XX:+UseZGC -Dx=1] }
 users:
-  - { name: shop, write: [orders], quota: { produce: fast } }
+  - { name: shop, write: [orders], quota: { produce: fast, consume: 5 } }
