@@ -8,6 +8,7 @@ import type { DeploymentTier } from './model/component.js';
 import type { FactsByHost } from './model/facts.js';
 import type { TopicDeletionBlocker } from './model/kafka-admin.js';
 import type { Stage } from './model/plan/action.js';
+import type { Consequence } from './model/plan/consequence.js';
 import type { ResolvedCluster } from './model/resolved.js';
 import type { FeatureStatus } from './registry/flows.js';
 import type { ClusterObservation } from './run/observe.js';
@@ -92,6 +93,8 @@ interface FlowHooks {
   readonly requireFlags: (cluster: Cluster, request: ProvisionRequest) => void;
   /** The stages that `start` adds for named services that are running but held. */
   readonly startStagesOf: (resolved: ResolvedCluster, facts: FactsByHost, named: readonly string[]) => readonly Stage[];
+  /** The consequences of starting its services with `start` or `restart`. */
+  readonly startConsequencesOf: (stages: readonly Stage[], observed: ClusterObservation, run: Run) => Promise<readonly Consequence[]>;
   /** Supplies the evidence of checks that needs more than the cluster's own connections. */
   readonly supplyEvidence: (reads: ClusterReadCache, checks: readonly Check[], options: CheckSelection & FlowOptions) => Promise<void>;
   /** Its installed code that differs from the local checkout's. */

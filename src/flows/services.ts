@@ -136,7 +136,9 @@ export function controlServices(options: ServiceControlOptions): Promise<Outcome
     if (options.electsLeaders === true) return decideElections(observed, run);
     let decision = decideServiceActions({ ...options, components: components.map((name) => componentNamed(name, run.cluster)) })(observed);
     for (const one of participants) decision = (await one.planStart?.(decision, observed, run)) ?? decision;
-    return decision;
+    const { stages, consequences = [] } = decision;
+    const ofFeatures = await Promise.all(FEATURES.flatMap((feature) => feature.startConsequencesOf?.(stages, observed, run) ?? []));
+    return { ...decision, consequences: [...consequences, ...ofFeatures.flat()] };
   };
   // An election is what goes on without the hosts that are down, so they do not make it partial.
   const finish = (applied: ApplyResult, run: Run): Outcome<ServiceControlResult> =>

@@ -48,12 +48,13 @@ const isStreamingFailure = (one: JudgedReport): boolean =>
   (one.check.of === 'hosts' ? isServiceDown(one) : one.check.transient);
 
 /** The crashes that host.service counts, and the lag of an application's group, follow from the finding of that service. */
-function failingServiceOf({ check, report: { target } }: JudgedReport, failing: readonly JudgedReport[]): JudgedReport | undefined {
+function failingServiceOf({ check, report: { target, status } }: JudgedReport, failing: readonly JudgedReport[]): JudgedReport | undefined {
   if (check.id === hostService.id)
     return failing.find(({ report }) => report.target === target && (report.status === 'crit' || report.value === 'starting'));
   if (check.subject !== 'applications' || !target.includes('/')) return undefined;
   const component = applicationComponentOf(target.slice(0, target.lastIndexOf('/')));
-  return failing.find(({ report }) => report.target.endsWith(`/${component}`));
+  // Starting a stopped application is no remedy for records that it has lost.
+  return failing.find(({ report }) => report.target.endsWith(`/${component}`) && !(status === 'crit' && report.value === 'stopped'));
 }
 
 const isProblem = ({ report: { status } }: JudgedReport): boolean => status !== 'ok' && status !== 'skip';

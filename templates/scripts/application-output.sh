@@ -1,4 +1,4 @@
-# application-output.sh BASE: prints the host's addresses and, for each application, its age and the latest lines about connections in its log.
+# application-output.sh BASE: prints the host's addresses and, for each application, its age and the latest lines about connections and topics in its log.
 # requires: nothing
 export LC_ALL=C
 grep -B 1 '32 host LOCAL' /proc/net/fib_trie 2>/dev/null | sed -n 's/.*|-- /address /p'
@@ -13,4 +13,7 @@ for file in "$1"/run/app-*.since; do
   [ -z "$(find "$1/log/$component.log" -mmin +2 2>/dev/null)" ] || echo "$component quiet yes"
   tail -c 65536 "$1/log/$component.log" 2>/dev/null | grep -aiE 'fams-ops: starting|connect|resolv|dial |ssl' | tail -n 20 | cut -c 1-500 |
     sed "s/^/$component line /"
+  # A client may name a missing topic only once, so other lines must not push that out.
+  tail -c 65536 "$1/log/$component.log" 2>/dev/null | grep -aiE 'fams-ops: starting|unknown.topic.or.part|not [a-z]* in [a-z ]*metadata' |
+    tail -n 10 | cut -c 1-500 | sed "s/^/$component topic /"
 done

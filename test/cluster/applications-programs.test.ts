@@ -168,11 +168,84 @@ describeCluster(
   },
 );
 
+/** It leaves auto.offset.reset at its default, and logs what it is told. */
+const REFUNDS_CONSUMER = `import json, os
+from confluent_kafka import Consumer
+
+consumer = Consumer({**json.load(open(os.environ["FAMS_OPS_KAFKA_CONFIG"])), "group.id": "refunder", "enable.auto.commit": False})
+consumer.subscribe(["refunds"])
+try:
+    while True:
+        record = consumer.poll(1)
+        if record is not None:
+            print(record.error() or f"read {record.value().decode()}")
+            record.error() or consumer.commit(record, asynchronous=False)
+finally:
+    consumer.close()
+`;
+
+const JAVA_CONSUMER = `#!/bin/sh
+KAFKA_HEAP_OPTS=-Xmx64m exec /home/fams/kafka_2.13-*/bin/kafka-console-consumer.sh --bootstrap-server "$FAMS_OPS_KAFKA_BROKERS" \\
+  --command-config "$FAMS_OPS_KAFKA_PROPERTIES" --topic refunds --group etl-java
+`;
+
+describeCluster(
+  'a consumer that misses records',
+  { hosts: 1, rootfs: 'python', generation: KAFKA_4, inventory: PROGRAMS_INVENTORY, timeout: 900_000 },
+  ({ fams, kcat, faults }) => {
+    const users = [{ ...PROGRAMS_USER, read: ['refunds'] }];
+    const refunder = { ...MAILER, name: 'refunder' };
+    const log = (): Promise<string> => faults.run(1, ['cat', `${BASE}/log/app-refunder.log`]);
+    const verify = async (...args: readonly string[]) => (await fams.run('verify', ...args)).result;
+
+    it('is reported while its topic does not exist', async () => {
+      await writePythonConsumer(fams);
+      writeBesideInventory(fams, MAILER.file, REFUNDS_CONSUMER);
+      writeBesideInventory(fams, 'consume.sh', JAVA_CONSUMER);
+      const applications = [refunder, { name: 'console', type: 'command' as const, file: 'consume.sh', user: 'etl' }];
+      await fams.writeInventory({ users, applications });
+      await fams.succeed('provision');
+      await fams.succeedDespite(['application.access'], 'launch');
+      await expect
+        .poll(async () => (await verify()).impact.headline, POLL)
+        .toMatch(/^applications (refunder and console|console and refunder) use topics that do not exist\. Kafka is healthy\.$/);
+      const topics = [...(PROGRAMS_INVENTORY.topics ?? []), { name: 'refunds', partitions: 1 }];
+      await fams.writeInventory({ users, applications, topics });
+      await fams.succeed('provision');
+      await fams.exitWith(0, 'verify', '--only', 'application.access');
+      await fams.writeInventory({ users, applications: [refunder], topics });
+      await fams.succeed('launch', '--yes');
+    });
+
+    it('skips no record that Kafka still has without a confirmation, after it was stopped for too long', async () => {
+      await expect.poll(() => kcat.produce('refunds', ['first']).then(log), POLL).toContain('read first');
+      await fams.succeed('stop', 'refunder');
+      await kcat.produce('refunds', ['expired']);
+      await fams.succeed('topics', 'purge', 'refunds', '--confirm', 'refunds');
+      await kcat.produce('refunds', ['kept']);
+      const { impact, checks } = await verify();
+      expect(impact).toMatchObject({ isUrgent: true, headline: expect.stringContaining('group refunder has lost unread records') });
+      const reset = 'fams-ops groups reset --topic refunds --to +0 refunder';
+      expect(checks.find(({ target }) => target === 'refunder/refunds')?.fix).toContain(reset);
+      for (const command of ['start', 'launch']) {
+        const { warnings = [] } = await fams.fail(2, 'QUESTION_UNANSWERED', command, 'refunder');
+        expect(warnings.map(({ text }) => text)).toEqual([
+          expect.stringContaining(`the 1 record that Kafka still has. To avoid that, first run "${reset}`),
+        ]);
+      }
+      await fams.succeed('groups', 'reset', '--topic', 'refunds', '--to', '+0', 'refunder', '--yes');
+      await fams.succeed('start', 'refunder');
+      await expect.poll(log, POLL).toContain('read kept');
+    });
+  },
+);
+
 /** The directory is a lock. The child leaves both the session and the environment. */
 const JOB = `#!/bin/sh
 (env -i setsid sleep 900 &)
 mkdir running || echo overlap >>runs
 trap 'rmdir running' EXIT
+trap 'exit 143' TERM
 echo "$1" >>runs
 while [ -e hang ]; do sleep 1; done
 [ ! -e fail ] || { echo 'error: no database' && exit 4; }
@@ -196,6 +269,9 @@ describeCluster(
       await fams.succeed('launch');
       await faults.run(1, ['touch', `${work}/hang`]);
       await expect.poll(finding, POLL).toMatchObject({ value: 'overdue' });
+      expect((await fams.run('verify', '--only', 'application.state')).result.impact.headline).toMatch(/application job is (late|stalled)/);
+      await fams.succeed('restart', 'job');
+      await expect.poll(async () => (await finding())?.message, POLL).toContain('was started again');
       await faults.run(1, ['mv', `${work}/hang`, `${work}/fail`]);
       await expect.poll(finding, POLL).toMatchObject({ status: 'crit', value: 'run-failed' });
       expect((await fams.fail(1, 'SERVICE_FAILED', 'launch')).what).toContain('no database');

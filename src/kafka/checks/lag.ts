@@ -3,6 +3,7 @@ import { CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, conditional, d
 import { pluralize, formatList, escapeInvisibleChars } from '../../util/text.js';
 import type { Finding } from '../../model/check.js';
 import type { ConsumerGroup, GroupPartitionOffsets } from '../../model/observed.js';
+import { applicationComponentOf } from '../../model/queries/applications.js';
 import { componentUsers } from '../../model/queries/users.js';
 import { lagExcludingMarkers, lagOf, withoutConsoleGroups } from '../../model/queries/consumer-lag.js';
 import { hasMembers, isGroupActive } from '../../model/queries/group-activity.js';
@@ -27,23 +28,28 @@ export const kafkaLag = check({
     'a partition has unread records but no assigned consumer, or when the lag of a group in one topic exceeds warnRecords. ' +
     'However small the lag, it is also a warning when a running consumer has left a record uncommitted for stalledSeconds without ' +
     'advancing, when the group is in a rebalancing loop, or when it waits for a transaction that kafka.transactions reports. A ' +
-    'committed offset below the log start offset is critical while the group has active consumers, because retention has deleted ' +
+    "committed offset below the log start offset is critical while the group has active consumers or an application's name, because retention has deleted " +
     'records that they did not read. Consumers commit periodically (on Kafka 0.8, once a minute by default), so some lag is normal. ' +
     'Groups named console-consumer-NUMBER are skipped, as are Kafka 0.8 groups that commit offsets without registering; "fams-ops ' +
     'groups" lists those too. On Kafka 4, all group types are checked. A group that commits without members counts as active for five ' +
     'minutes after a commit, or longer if it regularly commits at longer intervals. Lag that consists only of transaction markers is ' +
     'not a warning, but a group without members past the log end is. On a standby, ' +
-    'inactive groups of mirrored topics are left to mirror.groups. The group of a removed application is no warning, and neither is ' +
+    'inactive groups of mirrored topics are left to mirror.groups. The group of a removed Spark query is no warning, and neither is ' +
     'the lag of one with every.',
   judge: ({ groups: { groups, missing, now } }, resolved, _placed, limits) => {
     const owned = new Set(componentUsers(resolved).flatMap(({ ownedGroups = [] }) => ownedGroups));
+    const components = new Set(resolved.instances.map(({ component }) => component));
     const copies = new Set(featureResourcesOf(resolved).unconsumedTopics);
     const findings = withoutConsoleGroups(groups).flatMap((group) => {
       if (group.application === 'absent')
         return [...groupBy(group.partitions, ({ topic }) => topic).keys()]
           .filter((topic) => !copies.has(topic))
           .map((topic) => ok(`${escapeInvisibleChars(group.name)}/${topic}`, null, 'its application does not run on this cluster'));
-      const state = { active: isGroupActive(group, now), isOwned: owned.has(group.name) };
+      const state = {
+        active: isGroupActive(group, now),
+        isOwned: owned.has(group.name),
+        isOfApplication: components.has(applicationComponentOf(group.name)),
+      };
       const offsets = groupBy(group.partitions.filter(mayHaveOffset), ({ topic }) => topic);
       // connect.tasks reports a stalled sink, and knows its commit interval.
       const stalls = groupBy(state.isOwned || group.application === 'scheduled' ? [] : (group.stalls ?? []), ({ topic }) => topic);
@@ -106,11 +112,13 @@ interface Subscription {
   readonly active: boolean | null;
   /** Whether a sink connector of the inventory keeps its offsets in the group. */
   readonly isOwned: boolean;
+  /** Whether the group has the name of an application, so that it is not abandoned even without consumers. */
+  readonly isOfApplication: boolean;
 }
 
 function judgeTopic(
   group: ConsumerGroup,
-  { topic, stall, active, isOwned }: Subscription,
+  { topic, stall, active, isOwned, isOfApplication }: Subscription,
   partitions: readonly GroupPartitionOffsets[],
   limit: number,
 ): Finding {
@@ -127,6 +135,15 @@ function judgeTopic(
     const knownLag = partitions.every((partition) => lagOf(partition) !== null) ? total : null;
     const message = `records were deleted before the group read them in ${pluralize(truncated.length, 'partition')} (${formatPartitions(truncated)})`;
     const fix = retentionAdvice(topic);
+    if (isOfApplication && !hasMembers(group)) {
+      const reset = conditional(destroys('fams-ops groups reset', '--topic', topic, '--to', '+0', ...groupNameArgs(group.name)));
+      return crit(
+        target,
+        knownLag,
+        message,
+        remedy`To read the records that are left, run ${reset} before the application starts again. ${fix}`,
+      );
+    }
     if (active === true) return crit(target, knownLag, message, hasMembers(group) ? fix : remedy`${fix} ${deleteHint}`);
     return warn(target, knownLag, `${message}; the group has no active consumers`, remedy`Start the consumers of ${name}. ${deleteHint}`);
   }

@@ -10,6 +10,7 @@ import { summarizeSimilarNotes } from './similar-notes.js';
  * `reverts-application`: a stale checkout removes an application, or replaces its code or settings.
  * `replaces-secret`: a deployed secret gets a value from the environment, although the inventory names an envFile.
  * `splits-keys`: a compacted topic gets more partitions.
+ * `skips-records`: an application resumes from an offset that is before the log start.
  */
 export type ConsequenceKind =
   | 'deletes-data'
@@ -20,7 +21,8 @@ export type ConsequenceKind =
   | 'weakens-durability'
   | 'reverts-application'
   | 'replaces-secret'
-  | 'splits-keys';
+  | 'splits-keys'
+  | 'skips-records';
 
 export interface Consequence {
   readonly kind: ConsequenceKind;

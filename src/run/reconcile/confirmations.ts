@@ -77,6 +77,7 @@ const QUESTIONS: Readonly<Partial<Record<PlanWarning['kind'], string>>> = {
   'deletes-data': 'deletes existing data',
   'restores-access': 'brings back retired access',
   'splits-keys': 'leaves old values in a compacted topic for good',
+  'skips-records': 'may let an application skip unread records',
   'removes-access': 'takes away access that another inventory has granted',
   'replaces-secret': 'replaces a secret with a value from the environment',
   'reverts-application': 'may undo a newer deployment of an application',

@@ -92,3 +92,14 @@ it('suggests a prefix for a name that the client generates', () => {
   const log = [denied(5, 'DESCRIBE', 'Group', `anonymous.${id}`), denied(5, 'DESCRIBE', 'TransactionalId', `totals-${id}-1`)];
   expect(problemOf(log)?.fix.fix).toContain("add 'anonymous.*' to groups, and 'totals-*' to transactions");
 });
+
+it.each<[string, readonly string[], readonly string[]]>([
+  ['librdkafka', ['str="Subscribed topic not available: order: Broker: Unknown topic or partition"'], ['order']],
+  ['Java', ['correlation id 3 : {a.b=UNKNOWN_TOPIC_OR_PARTITION, c=LEADER_NOT_AVAILABLE, d-1=UNKNOWN_TOPIC_OR_PARTITION}'], ['a.b', 'd-1']],
+  ['kafka-python', ['ERROR:kafka.cluster:Topic order not found in cluster metadata'], ['order']],
+  ['an earlier process', ['Topic order not found in cluster metadata', 'TIME fams-ops: starting the application'], []],
+  ['an unknown partition', ['Received unknown topic or partition error in fetch for partition orders-3'], []],
+])('finds the unknown topics in the log of %s', (_, lines, topics) => {
+  const { outputs } = parseOutputs(['app-totals age 20', ...lines.map((line) => `app-totals topic ${line}`)].join('\n'));
+  expect(outputs.get('totals')).toMatchObject({ unknownTopics: topics, lines: [] });
+});

@@ -71,6 +71,19 @@ const finding = (status: CheckReport['status'], id: string, target: string, valu
   value,
 });
 
+it.each([
+  ['application.state', 'overdue', 'is late for its next run'],
+  ['application.state', 'elsewhere', 'is still on its previous host'],
+  ['application.access', 'missing-topic', 'uses a topic that does not exist'],
+])('names the application of the warning %s %s, which can wait', (id, value, text) => {
+  const absent = value === 'elsewhere' ? [finding('warn', 'host.service', 'n1/app-billing', 'absent')] : [];
+  const found = [...absent, finding('warn', id, 'n1/app-billing', value)];
+  expect(impactIn(healthy(resolved), found, withApplications('n1', 'app-billing'))).toEqual({
+    headline: `application billing ${text}. Kafka is healthy.`,
+    isUrgent: false,
+  });
+});
+
 it('says that one dead host can wait', () => {
   expect(impactIn(oneDown)).toEqual({
     headline: 'clients are not affected, but one more failure stops writes. n3 is down.',

@@ -1,26 +1,36 @@
 // application.access: a program whose client is refused usually keeps running, and does nothing.
-import { check, crit, defineClusterDataSource, facts, ok, warn } from '../../../model/checks/check.js';
+import { metadata } from '../../../kafka/live.js';
+import type { Finding } from '../../../model/check.js';
+import { check, conditional, crit, defineClusterDataSource, facts, ok, ops, remedy, warn } from '../../../model/checks/check.js';
 import type { HostName } from '../../../model/cluster.js';
 import { ANY_APPLICATION, isApplication } from '../../../model/queries/applications.js';
+import { formatList } from '../../../util/text.js';
 import { ACCESS_READ_MS, readOutputs, readRefusals } from '../live/access.js';
-import { findAccessProblem, type AccessEvidence } from '../model/access.js';
+import { findAccessProblem, isStreamsTopic, type AccessEvidence } from '../model/access.js';
 import { deployedApplicationsOf } from '../plan/deployed.js';
 
-const accessSource = defineClusterDataSource<ReadonlyMap<HostName, AccessEvidence>>({
+interface HostEvidence extends AccessEvidence {
+  /** Read only if a log names an unknown topic, so that the rest can be judged without the brokers. */
+  readonly existingTopics: readonly string[];
+}
+
+const accessSource = defineClusterDataSource<ReadonlyMap<HostName, HostEvidence>>({
   id: 'applicationAccess',
   what: 'the logs of the applications and the brokers',
   fix: 'Check that the hosts respond, then try again.',
   deadlineMs: 2 * ACCESS_READ_MS,
-  read: async ({ resolved, live, reachable }) => {
+  read: async (context) => {
+    const { resolved, live, reachable } = context;
     const applications = resolved.placed.filter(
       ({ instance }) => isApplication(instance.component) && reachable.includes(instance.host.name),
     );
     if (applications.length === 0) return new Map();
     const refusals = await readRefusals(resolved, live);
     const byHost = new Map(applications.map((placed) => [placed.instance.host.name, placed]));
-    return new Map(
-      await Promise.all([...byHost].map(async ([host, placed]) => [host, { refusals, ...(await readOutputs(placed, live)) }] as const)),
-    );
+    const read = await Promise.all([...byHost].map(async ([host, placed]) => [host, await readOutputs(placed, live)] as const));
+    const needsTopics = read.some(([, { outputs }]) => [...outputs.values()].some(({ unknownTopics }) => unknownTopics.length > 0));
+    const existingTopics = needsTopics ? (await context.once(metadata)).topics.map(({ name }) => name) : [];
+    return new Map(read.map(([host, outputs]) => [host, { refusals, existingTopics, ...outputs }]));
   },
 });
 
@@ -29,11 +39,11 @@ export const applicationAccess = check({
   title: 'Applications can use Kafka',
   of: ANY_APPLICATION,
   needs: { facts, evidence: accessSource },
-  impact: { crit: 'application-denied' },
+  impact: ({ status, value }) => (status === 'crit' ? 'application-denied' : value === 'missing-topic' ? 'application-lacks-topic' : null),
   explain:
     "Searches the end of Kafka's logs, and of the application's own. It is critical if an application was denied a group, a " +
     'topic or a transactional id that its user lacks, connects without TLS, or has a client that is too old. It warns if the application connects to an address such as ' +
-    'localhost:9092, or has not been restarted since a denial that the inventory has fixed.',
+    'localhost:9092, logs that a topic is unknown which still does not exist, or has not been restarted since a denial that the inventory has fixed.',
   judge: ({ facts, evidence }, resolved, placed) =>
     deployedApplicationsOf({ ...resolved, placed }, facts).flatMap(({ application, placed: { instance }, service, state }) => {
       const { host, component } = instance;
@@ -44,7 +54,7 @@ export const applicationAccess = check({
       if ((service?.state !== 'running' && service?.isFinished !== true) || state?.state === 'held')
         return ok(target, null, 'is not using Kafka');
       const problem = findAccessProblem({ application, cluster: resolved.cluster, host }, ofHost);
-      if (problem === null) return ok(target, null, 'no broker has refused it');
+      if (problem === null) return judgeTopics(target, application.name, ofHost) ?? ok(target, null, 'no broker has refused it');
       return (problem.kind === 'was-denied' || problem.kind === 'wrong-address' ? warn : crit)(
         target,
         problem.kind,
@@ -53,3 +63,14 @@ export const applicationAccess = check({
       );
     }),
 });
+
+/** Unlike a refusal, a missing topic fails no launch, because a program may be waiting for it or create it itself. */
+function judgeTopics(target: string, name: string, { outputs, existingTopics }: HostEvidence): Finding | null {
+  const missing = [...new Set(outputs.get(name)?.unknownTopics)].filter(
+    (topic) => !existingTopics.includes(topic) && !isStreamsTopic(topic),
+  );
+  if (missing.length === 0) return null;
+  const message = `uses the ${missing.length === 1 ? 'topic' : 'topics'} ${formatList(missing)}, which Kafka does not have`;
+  const fix = remedy`If a name is misspelt, correct it and run ${conditional(ops.launch)}. Otherwise add it to topics in the inventory, and run ${conditional(ops.provision)}.`;
+  return warn(target, 'missing-topic', message, fix);
+}

@@ -8,8 +8,10 @@ export function impactOfState({ status, value }: FindingOutcome): ImpactKind | n
     if (value === 'run-failed') return 'application-run-failed';
     return value === 'silent' || value === 'overdue' ? 'application-stalled' : 'application-down';
   }
+  if (value === 'overdue') return 'application-late';
   if (value === 'ended') return 'application-ended';
   if (value === 'suspended') return 'application-stalled';
+  if (value === 'elsewhere') return 'application-elsewhere';
   if (value === 'absent') return 'application-absent';
   if (value === 'stopped' || value === 'finished') return 'application-stopped';
   return value === 'starting' || value === 'unready' ? 'application-unstable' : null;

@@ -14,6 +14,7 @@ import type { Environment } from '../plan/secrets.js';
 import { withCodeWarnings } from './code-warnings.js';
 import { applicationExecutors } from './executors.js';
 import { packageNotes } from './package-notes.js';
+import { skippedRecordsOf } from './skipped-records.js';
 import { guardAgainstStaleCheckout } from './stale-checkout.js';
 import type { UnreachableHostPolicy } from '../../../run/connections.js';
 import { refuseUnknown } from '../../../run/scope.js';
@@ -38,6 +39,7 @@ export const applicationsParticipant = (env: Environment, lostHosts: Unreachable
         confirmation: decision.confirmation ?? 'Go ahead?',
       }),
       refusals: [...decision.refusals, ...plan.refusals],
+      consequences: [...(decision.consequences ?? []), ...(await skippedRecordsOf(plan.stages, observed, run))],
     };
     return guardAgainstStaleCheckout(await withCodeWarnings(complete, observed), observed, run);
   },

@@ -26,6 +26,13 @@ const HANDSHAKE = /^(\S+ [\d:]+),.*? Failed authentication with \S+ \(channelId=
 const OLD_REQUEST = /^(\S+ [\d:]+),.*? Closing socket for \S+:(\d+)-(\S+):\d+-[\d-]+ .*\((\w+)\) and unsupported version (\d+)/;
 const START = /^\S+ fams-ops: starting (the application|version \w+)$/;
 
+/** What Java's client, librdkafka and kafka-python log. No broker logs a request for a topic that it lacks. */
+const UNKNOWN_TOPIC =
+  /[{ ]([\w.-]+)=UNKNOWN_TOPIC_OR_PARTITION|topic not available: ([\w.-]+): Broker: Unknown topic|Topic ([\w.-]+) not (?:found in cluster|present in) metadata/g;
+
+const unknownTopicsIn = (line: string): readonly string[] =>
+  [...line.matchAll(UNKNOWN_TOPIC)].flatMap(([, java, librdkafka, other]) => java ?? librdkafka ?? other ?? []);
+
 /** Both times are local to the host, so their difference needs no zone. */
 const toMs = (time: string): number => Date.parse(`${time.replace(' ', 'T')}Z`);
 
@@ -51,11 +58,13 @@ export function parseRefusals(output: string, ports: readonly number[]): Refusal
 }
 
 export function parseOutputs(output: string): HostOutputs {
-  const outputs = new Map<string, { readonly ageMs: number; isQuiet?: true; lines: string[] }>();
-  for (const [, name = '', key, text = ''] of output.matchAll(/(?<=^|\n)app-(\S+) (age|line|quiet) ([^\n]*)/g)) {
+  const outputs = new Map<string, { readonly ageMs: number; isQuiet?: true; lines: string[]; unknownTopics: string[] }>();
+  for (const [, name = '', key, text = ''] of output.matchAll(/(?<=^|\n)app-(\S+) (age|line|quiet|topic) ([^\n]*)/g)) {
     const own = outputs.get(name);
-    if (key === 'age') outputs.set(name, { ageMs: Number(text) * 1000, lines: [] });
+    if (key === 'age') outputs.set(name, { ageMs: Number(text) * 1000, lines: [], unknownTopics: [] });
     else if (own !== undefined && key === 'quiet') own.isQuiet = true;
+    else if (own !== undefined && key === 'topic')
+      own.unknownTopics = START.test(text) ? [] : [...own.unknownTopics, ...unknownTopicsIn(text)];
     else if (own !== undefined && START.test(text)) own.lines = [];
     else own?.lines.push(text);
   }

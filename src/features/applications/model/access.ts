@@ -37,6 +37,8 @@ export interface ProgramOutput {
   readonly isQuiet?: true;
   /** About connections, since its last start. */
   readonly lines: readonly string[];
+  /** The topics that its client has not found since its last start. They may exist by now. */
+  readonly unknownTopics: readonly string[];
 }
 
 export interface HostOutputs {
@@ -153,7 +155,7 @@ const withGeneratedPartAsWildcard = (denial: Denial): Denial =>
   denial.on === 'topic' ? denial : { ...denial, name: denial.name.replace(UUID_SUFFIX, '*') };
 
 /** Kafka Streams creates these itself, and only if they do not exist. */
-const isStreamsTopic = (name: string): boolean => name.endsWith('-changelog') || isRepartitionTopic(name);
+export const isStreamsTopic = (name: string): boolean => name.endsWith('-changelog') || isRepartitionTopic(name);
 
 function keyOf({ on, operation, name }: Denial): string {
   if (on !== 'topic') return on === 'group' ? 'groups' : on;
