@@ -27,6 +27,9 @@ import type { ListenerCertificate, ListenerEndpoint } from './pki.js';
 import type { ReplicaComparison } from './incomplete-replicas.js';
 
 /** Every call finishes within the timeout that the client was created with, and throws if there is no response. */
+/** On Kafka 0.8, `registered` is fastest, but omits the groups that only commit. `recent` adds those in the newest commits. */
+export type GroupSelection = 'all' | 'recent' | 'registered';
+
 export interface KafkaAdmin {
   /** Reads the brokers, the topics and the controller's pending operations. */
   metadata(): Promise<ClusterMetadata>;
@@ -71,8 +74,8 @@ export interface KafkaAdmin {
   requestReassignmentStop(): Promise<void>;
   /** Clears a pending stop request, and returns whether there was one. */
   consumeStopRequest(): Promise<boolean>;
-  /** Lists consumer groups with their members and offsets. `registered` is faster, but may omit groups without members. */
-  groups(which?: 'all' | 'registered'): Promise<ConsumerGroupList>;
+  /** Lists consumer groups with their members and offsets. */
+  groups(which?: GroupSelection): Promise<ConsumerGroupList>;
   /** Commits to the group's offset storage; a running consumer would overwrite the offsets. Returns an error or null per offset. */
   commitOffsets(group: GroupWithOffsets, offsets: readonly OffsetToCommit[]): Promise<readonly (Error | null)[]>;
   /**

@@ -104,6 +104,8 @@ it('finds and deletes a group that exists only in Kafka', { timeout: TIMEOUT_MS 
   const admin = createAdmin(bed.resolved, bed.live);
   expect(await admin.commitOffsets(KAFKA_ONLY_GROUP, [{ topic: EVENTS, partition: 0, offset: 30 }])).toEqual([null]);
   expect(await seen('afar')).toMatchObject({ members: null, partitions: [{ committed: 30, storage: 'kafka' }] });
+  const isAmong = async (which: 'recent' | 'registered') => (await admin.groups(which)).groups.some(({ name }) => name === 'afar');
+  expect([await isAmong('recent'), await isAmong('registered')]).toEqual([true, false]);
   await admin.deleteGroup(KAFKA_ONLY_GROUP, null);
   expect(await seen('afar')).toBeUndefined();
 });

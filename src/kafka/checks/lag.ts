@@ -6,8 +6,9 @@ import type { ConsumerGroup, GroupPartitionOffsets } from '../../model/observed.
 import { applicationComponentOf } from '../../model/queries/applications.js';
 import { componentUsers } from '../../model/queries/users.js';
 import { lagExcludingMarkers, lagOf, withoutConsoleGroups } from '../../model/queries/consumer-lag.js';
-import { hasMembers, isGroupActive } from '../../model/queries/group-activity.js';
+import { hasMembers, isGroupActive, RECENT_COMMIT_MS } from '../../model/queries/group-activity.js';
 import { DEFAULT_STALLED_SECONDS, summarizeStalls, type StallVerdict } from '../../model/queries/stalls.js';
+import { formatSecondsOrMinutes } from '../../model/queries/transactions.js';
 import { stallRemedy } from '../live/stalls/remedy.js';
 import { groupNameArgs } from '../live/consumer-groups.js';
 import { consumerGroupsSource } from '../live/sources.js';
@@ -30,8 +31,8 @@ export const kafkaLag = check({
     'advancing, when the group is in a rebalancing loop, or when it waits for a transaction that kafka.transactions reports. A ' +
     "committed offset below the log start offset is critical while the group has active consumers or an application's name, because retention has deleted " +
     'records that they did not read. Consumers commit periodically (on Kafka 0.8, once a minute by default), so some lag is normal. ' +
-    'Groups named console-consumer-NUMBER are skipped, as are Kafka 0.8 groups that commit offsets without registering; "fams-ops ' +
-    'groups" lists those too. On Kafka 4, all group types are checked. A group that commits without members counts as active for five ' +
+    'Groups named console-consumer-NUMBER are skipped. So are Kafka 0.8 groups that commit offsets without registering, unless the cluster has applications; ' +
+    '"fams-ops groups" lists those too. On Kafka 4, all group types are checked. A group that commits without members counts as active for five ' +
     'minutes after a commit, or longer if it regularly commits at longer intervals. Lag that consists only of transaction markers is ' +
     'not a warning, but a group without members past the log end is. On a standby, ' +
     'inactive groups of mirrored topics are left to mirror.groups. The group of a removed Spark query is no warning, and neither is ' +
@@ -178,6 +179,12 @@ function judgeTopic(
     const pollHint = group.type === undefined ? '' : ' A running consumer leaves the group when it exceeds max.poll.interval.ms.';
     const fix = remedy`Start the consumers of ${name}, or try again in a minute if they are rebalancing.${pollHint} ${deleteHint}`;
     return warn(target, total, message, fix);
+  }
+  // Such a group has no members on Kafka 0.8, so a consumer that hangs looks like one that has stopped.
+  if (active === null && group.standalone === undefined && lagging.length > 0) {
+    const silence = `no offset was committed in the last ${formatSecondsOrMinutes(RECENT_COMMIT_MS)}`;
+    const fix = remedy`Check the log of the consumer of ${name}. Restart it if it hangs, or start it. ${deleteHint}`;
+    return warn(target, total, `${silence}; the lag is ${pluralize(total, 'record')}`, fix);
   }
   const message = `consumer lag is ${pluralize(total, 'record')}`;
   if (total <= limit && stall?.status === 'unknown') return unknown(target, stall.message, stallRemedy(group, stall.cause));

@@ -1,6 +1,6 @@
 // Reads consumer groups with their committed offsets and the start and end offsets of their partitions.
 import { escapeInvisibleChars } from '../../util/text.js';
-import type { KafkaAdmin } from '../../model/kafka-admin.js';
+import type { GroupSelection, KafkaAdmin } from '../../model/kafka-admin.js';
 import type {
   GroupWithOffsets,
   CommittedPartitionOffset,
@@ -30,7 +30,7 @@ export interface GroupsWithOffsets extends Pick<ConsumerGroupList, 'missing'> {
 export const readGroupsWithOffsets = async (
   admin: GroupReader,
   metadata: ClusterMetadata,
-  which: 'all' | 'registered',
+  which: GroupSelection,
   services?: ObservedServices,
 ): Promise<GroupsWithOffsets> => markMarkerLag(admin, await readGroupsWithLogOffsets(admin, metadata, which, services));
 
@@ -38,7 +38,7 @@ export const readGroupsWithOffsets = async (
 export async function readGroupsWithLogOffsets(
   admin: GroupReader,
   { topics }: ClusterMetadata,
-  which: 'all' | 'registered',
+  which: GroupSelection,
   services?: ObservedServices,
 ): Promise<GroupsWithOffsets> {
   const { groups: stored, missing } = await admin.groups(which);

@@ -3,6 +3,7 @@ import { remedy, ops } from '../../model/checks/remedy.js';
 import type { BrokerMetadata } from '../../model/observed.js';
 import type { CredentialsAndAcls } from '../../model/acls.js';
 import type { HostEvidenceSource, EvidenceReadContext } from '../../model/check.js';
+import { isApplication } from '../../model/queries/applications.js';
 import { instanceOnHost, placedInstancesOf, KAFKA_COMPONENT, desiredBrokerRegistration } from '../../model/queries/instances.js';
 import { consoleRoundTrip, createProbeSender } from './generations.js';
 import { readClusterTime } from '../../model/checks/cluster-clock.js';
@@ -152,8 +153,10 @@ export const consumerGroupsSource = defineClusterDataSource<ConsumerGroupsSnapsh
     const [current, now, facts] = await Promise.all([context.once(metadata), readClusterTime(context), readableFacts(context)]);
     const admin = createAdmin(resolved, live, METADATA_ATTEMPT_MS, current);
     const readSamples = () => readOffsetSamples(resolved, live, '2 hours');
+    // On Kafka 0.8, only the Scala consumer registers, and most applications have another client.
+    const which = resolved.components.some(isApplication) ? 'recent' : 'registered';
     return {
-      ...(await readGroupsWithStalls({ admin, resolved, facts, metadata: current, now, readSamples, stateDir }, 'registered')),
+      ...(await readGroupsWithStalls({ admin, resolved, facts, metadata: current, now, readSamples, stateDir }, which)),
       now,
     };
   },

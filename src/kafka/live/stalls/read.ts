@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { errorReasonOf } from '../../../errors/app-error.js';
 import type { FactsByHost } from '../../../model/facts.js';
 import { featureResourcesOf } from '../../../model/feature-resources.js';
+import type { GroupSelection } from '../../../model/kafka-admin.js';
 import type { ClusterMetadata, ConsumerGroup, GroupPartitionOffsets } from '../../../model/observed.js';
 import type { OffsetSamples } from '../../../model/offset-samples.js';
 import { partitionName } from '../../../model/plan/replicas.js';
@@ -46,7 +47,7 @@ const PARALLEL_GROUPS = 4;
 const CLOCK_SKEW_MS = 60_000;
 
 /** As `readGroupsWithOffsets`, with `stalls` set on the groups that have any. */
-export async function readGroupsWithStalls(inputs: StallInputs, which: 'all' | 'registered'): Promise<GroupsWithOffsets> {
+export async function readGroupsWithStalls(inputs: StallInputs, which: GroupSelection): Promise<GroupsWithOffsets> {
   const { admin, metadata, resolved } = inputs;
   const read = await readGroupsWithLogOffsets(admin, metadata, which, inputs);
   const [{ groups, missing }, isInDoubt] = await Promise.all([markMarkerLag(admin, read), screenByRecordAge(read.groups, inputs)]);

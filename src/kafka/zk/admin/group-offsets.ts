@@ -1,4 +1,5 @@
 // Reads committed offsets. As in ConsumerOffsetChecker, Kafka wins over ZooKeeper, where a migrated group leaves stale offsets.
+import type { GroupSelection } from '../../../model/kafka-admin.js';
 import type { GroupWithOffsets, CommittedPartitionOffset, ConsumerGroupList } from '../../../model/observed.js';
 import { partitionName, type PartitionId } from '../../../model/plan/replicas.js';
 import { CONSOLE_GROUP_PATTERN } from '../../../model/queries/consumer-lag.js';
@@ -20,13 +21,13 @@ interface DiscoveredGroup extends Pick<GroupWithOffsets, 'name' | 'members'> {
 const EMPTY_LOG: ConsumerOffsetsTopic = { commits: new Map(), missing: [] };
 
 /**
- * @param which `registered`: only groups in ZooKeeper, excluding console consumers
+ * @param which only `all` includes the console consumers in ZooKeeper
  * @throws AppError if no ZooKeeper server responds in time. A broker that does not respond only sets `reason` on its partitions.
  */
 export async function readGroupOffsets(
   leaders: LeaderRouter,
   baseContext: Omit<BrokerRequestContext, 'metadata'>,
-  which: 'all' | 'registered',
+  which: GroupSelection,
 ): Promise<ConsumerGroupList> {
   const { resolved, live, deadlineMs } = baseContext;
   const context = { ...baseContext, metadata: await leaders.metadata() };
@@ -37,7 +38,7 @@ export async function readGroupOffsets(
     withZooKeeper(servers, { deadlineMs, signal: live.signal }, (client) =>
       readZooKeeperConsumerGroups(client, chroot, (name) => everything || !CONSOLE_GROUP_PATTERN.test(name)),
     ),
-    everything ? readConsumerOffsetsTopic(leaders, context) : EMPTY_LOG,
+    which === 'registered' ? EMPTY_LOG : readConsumerOffsetsTopic(leaders, context, everything),
   ]);
   const registered = new Set(zkGroups.map(({ name }) => name));
   const others = [...log.commits.keys()].filter((name) => !registered.has(name));

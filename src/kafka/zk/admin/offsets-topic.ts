@@ -31,8 +31,15 @@ export interface OffsetCommit extends PartitionId {
   readonly at: number;
 }
 
-/** Sends no request if the topic does not exist. A broker that does not respond is reported in `missing`. */
-export async function readConsumerOffsetsTopic(leaders: LeaderRouter, context: BrokerRequestContext): Promise<ConsumerOffsetsTopic> {
+/**
+ * Sends no request if the topic does not exist. A broker that does not respond is reported in `missing`.
+ * @param needsAll whether records that are too old to be read are reported there too
+ */
+export async function readConsumerOffsetsTopic(
+  leaders: LeaderRouter,
+  context: BrokerRequestContext,
+  needsAll: boolean,
+): Promise<ConsumerOffsetsTopic> {
   const { partitions = [] } = context.metadata.topics.find(({ name }) => name === OFFSETS_TOPIC) ?? {};
   if (partitions.length === 0) return { commits: new Map(), missing: [] };
   const partitionIds = partitions.map(({ partition }) => ({ topic: OFFSETS_TOPIC, partition }));
@@ -56,7 +63,7 @@ export async function readConsumerOffsetsTopic(leaders: LeaderRouter, context: B
     (broker, led) => scanPartitions(broker, led, { context, ranges, onRecord }),
   );
   const anyCut = [...ranges.values()].some(({ cut }) => cut);
-  return { commits: commitsOf(last.values()), missing: incompleteReasons(partitionIds, [starts, ends, read], anyCut) };
+  return { commits: commitsOf(last.values()), missing: incompleteReasons(partitionIds, [starts, ends, read], needsAll && anyCut) };
 }
 
 interface OffsetRange {

@@ -169,6 +169,16 @@ describe('kafka.lag', () => {
     ]);
   });
 
+  it('warns of a Kafka 0.8 group that only commits, once it has lag and no longer does', () => {
+    const unregistered = (committedAt: number, committed: number): readonly string[] =>
+      brief(judge([group(clusterMetadata, { members: null, partitions: [{ ...partition, owner: null, committedAt, committed }] })]));
+    expect([unregistered(990_000, 99), unregistered(1000, 100), unregistered(1000, 99)]).toEqual([
+      ['ok readers/t'],
+      ['ok readers/t'],
+      ['warn readers/t'],
+    ]);
+  });
+
   it('is unknown while groups may be missing', () => {
     expect(judge([], resolved, ['Groups may be missing.'])).toMatchObject([{ status: 'unknown', message: 'Groups may be missing.' }]);
   });
