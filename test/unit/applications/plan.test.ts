@@ -85,6 +85,8 @@ it.each([true, false])('a new application beside a removed one is a possible ren
   const facts = new Map([[host.host, host]]);
   const expected = hasCheckpoint ? [expect.stringMatching(/totals is new.*\/mnt\/sums/)] : [];
   expect(renameWarnings([totalsOf(resolved, facts)], resolved.cluster, facts)).toEqual(expected);
+  const moved = new Map([...facts, [HOSTS[1], freshHost(HOSTS[1], { applications: ['app-totals'] })]]);
+  expect(renameWarnings([totalsOf(resolved, moved)], resolved.cluster, moved)).toEqual([]);
 });
 
 it.each([

@@ -134,7 +134,11 @@ export function renameWarnings(deployed: readonly DeployedApplication[], cluster
       .filter((component) => findApplication(cluster, component) === undefined)
       .flatMap((component) => stampsOf(applicationNameOf(component), [host])),
   );
-  const added = deployed.filter(({ application, service }) => service?.state === 'absent' && stampsOf(application.name).length === 0);
+  const installed = new Set([...facts.values()].flatMap(({ applications = [] }) => applications));
+  const added = deployed.filter(
+    ({ application, placed, service }) =>
+      service?.state === 'absent' && !installed.has(placed.instance.component) && stampsOf(application.name).length === 0,
+  );
   if (left.length === 0) return added.flatMap((one) => renamedConsumerWarnings(one, cluster, facts));
   return added.map(
     ({ application: { name }, checkpoint, placed }) =>
