@@ -5,7 +5,7 @@ import { buildCheckEvidence, perHostEvidenceEntry } from '../../../src/model/che
 import type { ServiceFacts } from '../../../src/model/facts.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
 import { clusterWith, HOSTS, totalsOf } from '../../support/applications/fixtures.js';
-import { fileOf, freshHost, runningService } from '../../support/fixtures/facts.js';
+import { dirOf, fileOf, freshHost, runningService } from '../../support/fixtures/facts.js';
 
 const NOW = Date.parse('2027-01-01T12:00:00Z');
 const ago = (seconds: number): string => new Date(NOW - seconds * 1000).toISOString();
@@ -16,12 +16,13 @@ function problems(
   service: Partial<ServiceFacts>,
   state: object,
   query: object = {},
-  { cluster = resolved, brokers = '' } = {},
+  { cluster = resolved, brokers = '', freeKb = 1_000_000 } = {},
 ): readonly string[] {
   const queries = [{ name: 'query', batchId: 4, intervalMs: 0, batchMs: 1000, lag: 70, ...query }];
   const host = freshHost(HOSTS[0], {
     clockMs: NOW,
     services: { 'app-totals': runningService('', { startedAt: ago(600), ...service }) },
+    dirs: { [placed.layout.service.base]: dirOf([], { disk: { mount: '/', sizeKb: 2_000_000, freeKb, inodes: 9, freeInodes: 1 } }) },
     files: {
       [paths.state]: fileOf(JSON.stringify({ state: 'running', pid: 101, at: ago(1), queries, ...state }), 0o600),
       ...(brokers !== '' && { [`${paths.conf}.kafka.properties`]: fileOf(`bootstrap.servers=${brokers}\n`, 0o644) }),
@@ -54,6 +55,7 @@ it.each<[RegExp, Parameters<typeof problems>]>([
   [/^crit: query has committed no batch .* 70 records waiting/, [{}, {}, { waitingSince: ago(200) }]],
   [/^crit: keeps crashing \(3 restarts\): KeyError/, [{ restarts: 3, startedAt: ago(5), lastExit: 'KeyError' }, { state: 'starting' }]],
   [/^crit: has not reported its state/, [{}, { at: ago(90) }]],
+  [/^unknown: cannot report its state, because \/ is full/, [{}, { at: ago(90) }, {}, { freeKb: 0 }]],
   [/^crit: is held back, because it is missing/, [{}, { state: 'held', cause: 'checkpoint', reason: 'it is missing' }]],
   [/^warn: its next run is .* overdue/, [{}, { schedule: schedule(600) }]],
   [/^crit: its next run is .* overdue/, [{}, { schedule: schedule(4000) }]],

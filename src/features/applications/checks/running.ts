@@ -157,13 +157,7 @@ function judgeProcess(one: Observed, limits: typeof STATE_LIMITS): Finding {
   const { component } = placed.instance;
   const logs = remedy`Check ${ops.logs(component)}.`;
   const silentMs = ageByHostClockMs(state?.at ?? service.startedAt ?? new Date(host.clockMs).toISOString(), host);
-  if (silentMs > limits.silentSeconds * 1000)
-    return crit(
-      target,
-      'silent',
-      `has not reported its state for ${formatSecondsOrMinutes(silentMs)}`,
-      restartRemedy(component, host.host),
-    );
+  if (silentMs > limits.silentSeconds * 1000) return judgeSilence(one, silentMs);
   if (state?.state === 'held')
     return crit(target, 'held', `is held back, because ${state.reason ?? ''}`, holdRemedy(application, host.host, state));
   if (state?.state === 'running' && state.unreadyMs !== undefined) {
@@ -199,6 +193,15 @@ function judgeProcess(one: Observed, limits: typeof STATE_LIMITS): Finding {
         warn(target, 'old-brokers', "is running, but has none of the brokers' addresses in the inventory", remedy`Run ${ops.launch}.`),
       )
     : ok(target, 'running', 'is running');
+}
+
+/** On a full disk, the launcher cannot write its state, but the program may well be working. */
+function judgeSilence({ placed: { instance, layout }, host, target }: Observed, silentMs: number): Finding {
+  const disk = host.dirs[layout.service.base]?.disk;
+  if (disk?.freeKb === 0 || (disk?.freeInodes === 0 && disk.inodes > 0))
+    return unknown(target, `cannot report its state, because ${disk.mount} is full`, 'See the host.disk check.');
+  const message = `has not reported its state for ${formatSecondsOrMinutes(silentMs)}`;
+  return crit(target, 'silent', message, restartRemedy(instance.component, host.host));
 }
 
 /** On Kafka 0.8, the launcher talks only to ZooKeeper, so it does not notice that the brokers have other ports. */
