@@ -12,6 +12,8 @@ import { BASE } from '../support/faults/faults.js';
 
 const POLL = { timeout: 120_000, interval: 1000 };
 const HOSTS = [2, 3];
+/** See ZnodeAssignment.java. */
+const LEASE_MS = 15_000;
 /** A consumer group has lag, or rebalances, while its members restart. */
 const DURING_UPDATES = ['kafka.lag'];
 
@@ -218,6 +220,24 @@ describeGenerations('a service with two instances', optionsFor, ({ bed, fams, fa
   it.runIf(consumes)('has copied each order, on both hosts', async () => {
     await expect.poll(async () => new Set(await kcatOn(1).consume('copies')), POLL).toEqual(new Set(sent));
     expect(new Set((await kcatOn(1).records('copies')).map(({ key }) => key)).size).toBe(2);
+  });
+
+  it.runIf(!consumes)('serves without ZooKeeper, which an application with one host must not', async () => {
+    writeBesideInventory(fams, 'idle/README', '');
+    await fams.writeInventory({ applications: [api, { ...idle, command: ['sleep', '86400'] }] });
+    await launch('idle');
+    const before = await askService(bed, HOSTS);
+    await fams.succeed('stop', 'zookeeper', '--allow', 'quorum', '--allow', 'downtime', '--yes');
+    const logOf = (name: string): Promise<string> => faults.run(2, ['cat', `${BASE}/log/app-${name}.log`]);
+    await expect.poll(() => logOf('idle'), POLL).toContain('stopping the application: ZooKeeper does not respond');
+    const [, lostAt = ''] = /^(\S+) fams-ops: ZooKeeper does not respond/m.exec(await logOf('api')) ?? [];
+    expect(Date.parse(lostAt)).not.toBeNaN();
+    while (Date.now() < Date.parse(lostAt) + 2 * LEASE_MS) expect(await askService(bed, HOSTS)).toEqual(before);
+    expect(before).not.toContain('down');
+    await fams.writeInventory({ applications: [api] });
+    await fams.succeed('start', 'zookeeper');
+    await launch('idle');
+    await fams.healthy();
   });
 
   it('is updated while a host is lost, which catches up later', async () => {

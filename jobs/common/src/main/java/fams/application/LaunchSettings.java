@@ -84,6 +84,11 @@ final class LaunchSettings {
     return get("everyMs").isEmpty() ? 0 : Long.parseLong(get("everyMs"));
   }
 
+  /** Whether the inventory gives the application `hosts`. */
+  boolean hasInstances() {
+    return placement().containsKey("instance");
+  }
+
   /** Differs for each instance of an application that has several, because each has files of its own. */
   String stateName() {
     String instance = placement().getProperty("instance");

@@ -17,6 +17,7 @@ final class ZnodeAssignment implements Assignment {
   private static final int TIMEOUT_MS = 5000;
   /** See FENCING_MS in src/features/applications/flows/executors.ts. */
   private static final long LEASE_MS = 15_000;
+  private final LaunchSettings settings;
   private final String servers;
   private final String path;
   private final String address;
@@ -35,6 +36,7 @@ final class ZnodeAssignment implements Assignment {
   }
 
   ZnodeAssignment(LaunchSettings settings) {
+    this.settings = settings;
     servers = settings.get("zookeeper");
     path = settings.get("znode");
     address = settings.get("address");
@@ -46,9 +48,10 @@ final class ZnodeAssignment implements Assignment {
     if (!Arrays.asList(assigned.split(",")).contains(address)) throw new Hold(Hold.Cause.UNASSIGNED, "the application is assigned to " + (assigned.isEmpty() ? "no host" : assigned));
   }
 
+  /** Instances are meant to run at the same time, so a lease would only turn an outage of ZooKeeper into theirs. */
   @Override
   public long leaseMs() {
-    return LEASE_MS;
+    return settings.hasInstances() ? Long.MAX_VALUE : LEASE_MS;
   }
 
   /** Kafka 0.8 has no cluster id. */
