@@ -587,7 +587,7 @@ export const RESULTS = {
     notes: [
       '`changes` counts the actions whose `outcome` is `changed`. Other outcomes are `ok` (already in the desired state), `failed`, `skipped` (by `--limit`) and `not-run`. `diff`, `outcome` and `ms` are optional.',
       '`notes` lists remarks that are not actions. Only in a plan, `pendingRemovals` lists the users with access that the inventory no longer declares, if there are any. `unreachable` lists the hosts for which nothing was planned or changed.',
-      '`warnings` is present if the plan has [any](../configuration.md#changes-that-ask-first), each with a `text`, `needsConfirmation` and a `kind`: `deletes-data`, `restores-access`, `removes-access`, `affects-clients`, `weakens-durability`, `reverts-application`, `replaces-secret`, `splits-keys`, `superseded-inventory` or `other`.',
+      '`warnings` is present if the plan has [any](../configuration.md#changes-that-ask-first), each with a `text`, `needsConfirmation` and a `kind`: `deletes-data`, `restores-access`, `removes-access`, `affects-clients`, `weakens-durability`, `reverts-application`, `replaces-secret`, `splits-keys`, `skips-records`, `superseded-inventory` or `other`.',
       '`consoles` lists web UIs. `clients` is the result of `client-config`.',
       '`aside` summarizes a problem in the streaming tier, or is null. `next` is the suggested next command.',
       '`clients` and `verify` are null with `--plan`.',
