@@ -1,7 +1,7 @@
 // kafka.lag: consumer groups keep up with the producers.
 import { CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, conditional, destroys, reads, check } from '../../model/checks/check.js';
 import { pluralize, formatList, escapeInvisibleChars } from '../../util/text.js';
-import type { Finding } from '../../model/check.js';
+import type { Finding, Remedy } from '../../model/check.js';
 import type { ConsumerGroup, GroupPartitionOffsets } from '../../model/observed.js';
 import { applicationComponentOf } from '../../model/queries/applications.js';
 import { componentUsers } from '../../model/queries/users.js';
@@ -117,37 +117,47 @@ interface Subscription {
   readonly isOfApplication: boolean;
 }
 
+const deleteHintFor = ({ name }: ConsumerGroup, isOwned: boolean): Remedy =>
+  isOwned
+    ? remedy`The group belongs to a connector: see ${reads('fams-ops connectors')}.`
+    : remedy`If the group is no longer used, run ${conditional(destroys('fams-ops groups delete', ...groupNameArgs(name)))}.`;
+
+/** Null unless a committed offset is before the log start. */
+function judgeDeletedRecords(
+  group: ConsumerGroup,
+  { topic, active, isOwned, isOfApplication }: Subscription,
+  partitions: readonly GroupPartitionOffsets[],
+): Finding | null {
+  const truncated = partitions.filter(({ committed, earliest }) => earliest !== null && committed !== null && committed < earliest);
+  if (truncated.length === 0) return null;
+  const name = escapeInvisibleChars(group.name);
+  const target = `${name}/${topic}`;
+  const lag = partitions.every((partition) => lagOf(partition) !== null) ? sumOf(partitions, (partition) => lagOf(partition) ?? 0) : null;
+  const message = `records were deleted before the group read them in ${pluralize(truncated.length, 'partition')} (${formatPartitions(truncated)})`;
+  const [fix, deleteHint] = [retentionAdvice(topic), deleteHintFor(group, isOwned)];
+  if (isOfApplication && !hasMembers(group)) {
+    const reset = conditional(destroys('fams-ops groups reset', '--topic', topic, '--to', '+0', ...groupNameArgs(group.name)));
+    return crit(target, lag, message, remedy`To read the records that are left, run ${reset} before the application starts again. ${fix}`);
+  }
+  if (active === true) return crit(target, lag, message, hasMembers(group) ? fix : remedy`${fix} ${deleteHint}`);
+  return warn(target, lag, `${message}; the group has no active consumers`, remedy`Start the consumers of ${name}. ${deleteHint}`);
+}
+
 function judgeTopic(
   group: ConsumerGroup,
-  { topic, stall, active, isOwned, isOfApplication }: Subscription,
+  subscription: Subscription,
   partitions: readonly GroupPartitionOffsets[],
   limit: number,
 ): Finding {
+  const { topic, stall, active, isOwned } = subscription;
   const name = escapeInvisibleChars(group.name);
   const target = `${name}/${topic}`;
-  const deleteHint = isOwned
-    ? remedy`The group belongs to a connector: see ${reads('fams-ops connectors')}.`
-    : remedy`If the group is no longer used, run ${conditional(destroys('fams-ops groups delete', ...groupNameArgs(group.name)))}.`;
-  const truncated = partitions.filter(({ committed, earliest }) => earliest !== null && committed !== null && committed < earliest);
+  const deleteHint = deleteHintFor(group, isOwned);
   // An unknown lag counts as 0. That is safe because the code below checks for unknown lags before it uses `total`.
   const lag = (partition: GroupPartitionOffsets): number => lagOf(partition) ?? 0;
   const total = sumOf(partitions, lag);
-  if (truncated.length > 0) {
-    const knownLag = partitions.every((partition) => lagOf(partition) !== null) ? total : null;
-    const message = `records were deleted before the group read them in ${pluralize(truncated.length, 'partition')} (${formatPartitions(truncated)})`;
-    const fix = retentionAdvice(topic);
-    if (isOfApplication && !hasMembers(group)) {
-      const reset = conditional(destroys('fams-ops groups reset', '--topic', topic, '--to', '+0', ...groupNameArgs(group.name)));
-      return crit(
-        target,
-        knownLag,
-        message,
-        remedy`To read the records that are left, run ${reset} before the application starts again. ${fix}`,
-      );
-    }
-    if (active === true) return crit(target, knownLag, message, hasMembers(group) ? fix : remedy`${fix} ${deleteHint}`);
-    return warn(target, knownLag, `${message}; the group has no active consumers`, remedy`Start the consumers of ${name}. ${deleteHint}`);
-  }
+  const deleted = judgeDeletedRecords(group, subscription, partitions);
+  if (deleted !== null) return deleted;
   if (stall?.status === 'warn') {
     const isLagKnown = partitions.length > 0 && partitions.every((partition) => lagOf(partition) !== null);
     return {

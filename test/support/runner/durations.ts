@@ -26,6 +26,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/applications-failover': 600,
   'cluster/applications-faults': 600,
   'cluster/applications-lost-host': 500,
+  'cluster/applications-missed-records': 150,
   'cluster/applications-files': 300,
   'cluster/hot-list-site': 900,
   'cluster/hot-list-titles': 700,

@@ -134,7 +134,7 @@ export function renameWarnings(deployed: readonly DeployedApplication[], cluster
       .filter((component) => findApplication(cluster, component) === undefined)
       .flatMap((component) => stampsOf(applicationNameOf(component), [host])),
   );
-  const installed = new Set([...facts.values()].flatMap(({ applications = [] }) => applications));
+  const installed = new Set<string>([...facts.values()].flatMap(({ applications = [] }) => applications));
   const added = deployed.filter(
     ({ application, placed, service }) =>
       service?.state === 'absent' && !installed.has(placed.instance.component) && stampsOf(application.name).length === 0,
