@@ -12,9 +12,7 @@ updates:
       # node-ssh requires ssh2 1.x.
       - dependency-name: ssh2
         update-types: ['version-update:semver-major']
-      # Later major versions of these do not fit Node 20, the oldest that fams-ops supports.
-      - dependency-name: tar
-        update-types: ['version-update:semver-major']
+      # It follows the major version of Node that fams-ops requires.
       - dependency-name: '@types/node'
         update-types: ['version-update:semver-major']
 

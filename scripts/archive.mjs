@@ -19,7 +19,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { create, extract } from 'tar';
+import { create, extractSync } from 'tar';
 import { jarLicenses, jobsLibraries, licenseList, packageLicense } from './archive/licenses.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -46,7 +46,7 @@ function addPackage(top, work) {
   const lib = join(top, 'lib');
   mkdirSync(lib);
   const packed = run('npm', ['pack', '--silent', '--pack-destination', work], { cwd: root }).trim().split('\n').at(-1);
-  extract({ file: join(work, packed), cwd: lib, strip: 1, sync: true });
+  extractSync({ file: join(work, packed), cwd: lib, strip: 1 });
   // Optional packages for other platforms are not installed.
   const paths = Object.entries(readJson('package-lock.json').packages).flatMap(([path, { dev }]) =>
     path === '' || dev || !existsSync(join(root, path)) ? [] : path,

@@ -47,7 +47,7 @@ function runStep(name, script, args = [], env = {}) {
 }
 
 function runTests() {
-  // Node 20 reads this file on every start, which takes 0.2 s. Only git-install needs it, to reach npm's registry through a proxy.
+  // Node reads this file on every start. Only git-install needs it, to reach npm's registry through a proxy.
   process.env.FAMS_OPS_NPM_CA_CERTS = process.env.NODE_EXTRA_CA_CERTS ?? '';
   delete process.env.NODE_EXTRA_CA_CERTS;
   addSbinToPath();

@@ -24,11 +24,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The oldest supported release, and the current LTS.
-        node: [20, lts]
         shard: [1, 2, 3, 4]
     container:
-      image: node:${{ matrix.node }}-bookworm
+      image: node:26-bookworm
       # The test bed needs root and namespaces. Its overlay file systems cannot be written to the container's own overlay, hence the volume.
       options: --privileged --init --volume /tmp
     steps:
@@ -38,6 +36,10 @@ jobs:
           fetch-depth: 0
       # The runner's user owns the clone, so git would refuse it to root.
       - run: git config --global --add safe.directory '*'
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
       - run: .ci/run --shard ${{ matrix.shard }}/4
 
   macos:
@@ -48,7 +50,11 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: lts/*
+          node-version: 26
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
       - run: npm test
 
   audit:
@@ -68,13 +74,17 @@ jobs:
       matrix:
         shard: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp
     steps:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
       # For MySQL and MinIO, without which their tests are skipped.
       - uses: mamba-org/setup-micromamba@v2
         with:

@@ -62,7 +62,7 @@ export async function deriveCa(parent: IssuedCertificate, purpose: string): Prom
   const point = curve.getPublicKey();
   const [x, y] = [point.toString('base64url', 1, 33), point.toString('base64url', 33)];
   const privateKey = createPrivateKey({ format: 'jwk', key: { kty: 'EC', crv: 'P-256', d: secret.toString('base64url'), x, y } });
-  const key = privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
+  const key = privateKey.export({ type: 'pkcs8', format: 'pem' });
   const spki = createPublicKey(privateKey).export({ type: 'spki', format: 'der' });
   const keys = {
     privateKey: await signingKeyOf({ key }),

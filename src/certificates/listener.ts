@@ -92,7 +92,7 @@ export const chainCoversName = (chain: string, name: string): boolean =>
   parseCertificate(chain) !== null && coversName(new X509Certificate(chain), name);
 
 /** The content of a broker's keystore file. Kafka reads only PKCS #8. */
-export const keystoreOf = (key: KeyObject, chain: string): string => key.export({ type: 'pkcs8', format: 'pem' }).toString() + chain;
+export const keystoreOf = (key: KeyObject, chain: string): string => key.export({ type: 'pkcs8', format: 'pem' }) + chain;
 
 /** @throws CertificateError unless a broker can present this chain under the given name, with this key if there is one */
 export function requireUsableCertificate(chain: string, name: string, key: KeyObject | null): void {

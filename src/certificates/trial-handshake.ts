@@ -1,6 +1,6 @@
 // Runs a TLS handshake in memory, so that OpenSSL validates a chain (path lengths, name constraints, critical extensions) before a broker has it.
 import { once } from 'node:events';
-import { Duplex, PassThrough } from 'node:stream';
+import { duplexPair, type Duplex } from 'node:stream';
 import { connect, TLSSocket } from 'node:tls';
 import { errorReasonOf } from '../errors/app-error.js';
 import type { CertificateDefect } from '../model/pki.js';
@@ -9,8 +9,7 @@ const DEADLINE_MS = 30_000;
 
 /** @param keystore PEM: the private key and the chain. @returns null if a client that trusts only `root` accepts it for `name` */
 export async function trialHandshake(keystore: string, root: string, name: string): Promise<CertificateDefect | null> {
-  const [up, down] = [new PassThrough(), new PassThrough()];
-  const [near, far] = [Duplex.from({ readable: down, writable: up }), Duplex.from({ readable: up, writable: down })];
+  const [near, far] = duplexPair();
   const streams: Duplex[] = [near, far];
   try {
     const client = connect({ socket: near, host: name, ca: root, rejectUnauthorized: true });

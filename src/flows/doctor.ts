@@ -6,7 +6,7 @@ import { loadInventory } from '../inventory/load.js';
 import { parseInventory } from '../inventory/parse.js';
 import type { HealthVerdict } from '../model/check.js';
 import type { Cluster } from '../model/cluster.js';
-import { checkCacheDirectory, checkNodeJsVersion } from './doctor/machine.js';
+import { checkCacheDirectory, describeNode } from './doctor/machine.js';
 import { checkSshSetup } from './doctor/login.js';
 import { checkMavenProxy, checkSoftwareAvailable } from './doctor/software.js';
 import type { DoctorFinding } from './doctor/finding.js';
@@ -32,7 +32,7 @@ export async function doctor(options: FlowOptions): Promise<Outcome<DoctorResult
     [...missing.keys()].map(async (name) => (await pinnedBytesOfSoftware(name, wanted)) ?? UNPINNED_BYTES),
   );
   const checks = [
-    await checkNodeJsVersion(),
+    describeNode(),
     await checkCacheDirectory(env, downloads),
     finding,
     await checkSoftwareAvailable(missing, downloads, signal),

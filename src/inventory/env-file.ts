@@ -9,8 +9,8 @@ const QUOTE_IT = "Put the whole value in single quotes, or in backticks if it co
 const DECRYPT_IT = 'Decrypt the file. Or keep it under another name, and pass its values in the environment, as "sops exec-env" does.';
 
 /**
- * Node's parser gets one assignment at a time. Given the whole file, Node.js 20 drops the variable after a line that has only spaces or
- * no "=", and every release silently cuts a value short at a "#" or a quote.
+ * Node's parser gets one assignment at a time. Given the whole file, it silently skips a line without "=", and cuts a value short at a
+ * "#" or a quote.
  * @throws AppError INVENTORY_INVALID
  */
 export function parseEnvFile(content: string, file: string): Readonly<Record<string, string>> {

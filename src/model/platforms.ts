@@ -13,8 +13,6 @@ export interface Platform {
   /** The Kafka generation, which also selects the Spark version. */
   readonly kafka: '0.8' | '4';
   readonly hosts: readonly PlatformHost[];
-  /** The major version of Node on the operator's machine; null for the one that runs the tests. */
-  readonly node: number | null;
 }
 
 const DEBIAN_12: PlatformHost = { debian: 12, coreutils: 'GNU', java: 17, javaFrom: 'Debian' };
@@ -22,13 +20,12 @@ const DEBIAN_13: PlatformHost = { debian: 13, coreutils: 'GNU', java: 21, javaFr
 const UUTILS: PlatformHost = { debian: 13, coreutils: 'uutils', java: 25, javaFrom: 'conda-forge' };
 
 export const PLATFORMS: readonly Platform[] = [
-  { id: 'debian-13', kafka: '0.8', hosts: [DEBIAN_13, DEBIAN_13, DEBIAN_13], node: null },
-  { id: 'debian-12', kafka: '0.8', hosts: [DEBIAN_12], node: 24 },
+  { id: 'debian-13', kafka: '0.8', hosts: [DEBIAN_13, DEBIAN_13, DEBIAN_13] },
+  { id: 'debian-12', kafka: '0.8', hosts: [DEBIAN_12] },
   {
     id: 'mixed-java',
     kafka: '0.8',
     hosts: [UUTILS, { ...DEBIAN_12, java: 8, javaFrom: 'conda-forge' }, { ...DEBIAN_12, java: 11, javaFrom: 'conda-forge' }],
-    node: 20,
   },
-  { id: 'kafka-4', kafka: '4', hosts: [UUTILS, DEBIAN_12, DEBIAN_13], node: 26 },
+  { id: 'kafka-4', kafka: '4', hosts: [UUTILS, DEBIAN_12, DEBIAN_13] },
 ];

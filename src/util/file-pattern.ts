@@ -1,4 +1,4 @@
-// Glob patterns for local files. Node.js 20 has none.
+// Glob patterns for local files.
 import { readdir, realpath, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Minimatch } from 'minimatch';

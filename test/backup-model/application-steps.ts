@@ -1,5 +1,5 @@
 // The steps of a history with an application, and their generators.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { COMPACTED_TOPIC, keys, oneIn, upTo, weighted, withOptions, type ClusterStep, type TopicName } from './steps.js';
 
 export interface SaveStep {

@@ -1,5 +1,5 @@
 // Runs random histories with a stateful application through backup and restore. See README.md.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { MISTRANSLATIONS } from '../support/applications/memory-checkpoint.js';
 import { IS_FULL_RUN } from '../support/runner/full-run.js';
@@ -27,7 +27,7 @@ const CASES = [
 
 it(`counts each record once in ${RUNS} histories of seed ${SEED}`, { timeout: 300_000 + RUNS * 1000 }, async () => {
   const seen = new Set<string>();
-  const property = fc.asyncProperty(applicationHistories, async (history) => {
+  const property = fc.property(applicationHistories, async (history) => {
     for (const reached of await runApplicationHistory(history)) seen.add(reached);
   });
   await fc.assert(property, { seed: SEED, numRuns: RUNS });

@@ -1,5 +1,5 @@
 // The steps of a history, and their generators. Every step is valid in every state, so that fast-check can drop any of them.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export const REPARTITION_TOPIC = 'counter-counts-repartition';
 export const COMPACTED_TOPIC = 'accounts';

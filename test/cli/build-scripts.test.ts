@@ -21,10 +21,12 @@ describe('the Node version', () => {
     expect([status, stderr]).toEqual([0, expect.stringContaining('EBADENGINE')]);
   });
 
-  it('is refused by name if the bundler does not support it', () => {
-    const pretend = 'data:text/javascript,Object.defineProperty(process.versions, "node", { value: "22.11.0" })';
+  it('is refused by name, by the build and by the command', () => {
+    const pretend = 'data:text/javascript,Object.defineProperty(process.versions, "node", { value: "26.9.0" })';
     const { status, stderr } = spawnSync(process.execPath, ['--import', pretend, join(ROOT, 'scripts/ensure.mjs')], { encoding: 'utf8' });
-    expect([status, stderr]).toEqual([1, expect.stringContaining('Cannot build fams-ops with Node 22.11.0')]);
+    expect([status, stderr]).toEqual([1, expect.stringContaining('Cannot build fams-ops with Node 26.9.0')]);
+    const run = spawnSync(process.execPath, ['--import', pretend, join(ROOT, 'bin/run.js'), '--version'], { encoding: 'utf8' });
+    expect([run.status, run.stderr]).toEqual([2, expect.stringMatching(/needs Node 26\.10\.0 or later, but .* is 26\.9\.0/)]);
   });
 });
 

@@ -1,5 +1,5 @@
 // Runs random histories with a stateful application through failovers. See README.md.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { MISTRANSLATIONS } from '../support/applications/memory-checkpoint.js';
 import { IS_FULL_RUN } from '../support/runner/full-run.js';
@@ -33,7 +33,7 @@ const steps = fc.array(fc.oneof(...weighted.map(([weight, arbitrary]) => ({ weig
 
 it(`counts each record once in ${RUNS} histories of seed ${SEED}`, { timeout: 3_600_000 }, async () => {
   const seen = new Set<string>();
-  const property = fc.asyncProperty(fc.noShrink(fc.nat()), oneOf(false, false, true), steps, async (seed, isOnS3, history) => {
+  const property = fc.property(fc.noShrink(fc.nat()), oneOf(false, false, true), steps, async (seed, isOnS3, history) => {
     for (const reached of await new ApplicationHistory(seed, isOnS3).run(history)) seen.add(reached);
   });
   await fc.assert(property, { seed: SEED, numRuns: RUNS });

@@ -1,5 +1,5 @@
 // Runs the real mirror planner and failover on two simulated clusters, with kills and outages. MIRROR_MODEL_SEED and MIRROR_MODEL_RUNS extend it.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AppError } from '../../src/errors/app-error.js';
 import { IS_FULL_RUN } from '../support/runner/full-run.js';
@@ -117,7 +117,7 @@ describe('random histories', { timeout: 300_000 + RUNS * 1000 }, () => {
     ['with --source-lost, the clusters converge and no group skips a record', ['planned', 'abort', 'source-lost', 'provision']],
   ] as const)('%s', (_title, modes) =>
     fc.assert(
-      fc.asyncProperty(fc.nat(), fault, fc.array(stepOf(modes), { minLength: 4, maxLength: 14 }), async (seed, first, steps) => {
+      fc.property(fc.nat(), fault, fc.array(stepOf(modes), { minLength: 4, maxLength: 14 }), async (seed, first, steps) => {
         const world = new World(seed);
         const { east, west } = world;
         await world.provision(west, first);

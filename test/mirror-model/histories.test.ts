@@ -1,5 +1,5 @@
 // Runs provision, verify and failover in random histories with the events around them. MIRROR_MODEL_SEED and MIRROR_MODEL_RUNS extend it.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { IS_FULL_RUN } from '../support/runner/full-run.js';
 import { GROUPS, OUTAGES, TOPICS } from './events.js';
@@ -41,7 +41,7 @@ const step = fc.oneof(...weighted.map(([weight, arbitrary]) => ({ weight, arbitr
 it('keeps the four guarantees in random histories', { timeout: 3_600_000 }, async () => {
   const seen = new Map<string, number>();
   await fc.assert(
-    fc.asyncProperty(fc.nat(), fc.array(step, { minLength: 1, maxLength: 24, size: 'max' }), async (seed, steps) => {
+    fc.property(fc.nat(), fc.array(step, { minLength: 1, maxLength: 24, size: 'max' }), async (seed, steps) => {
       for (const [outcome, count] of (await new History(seed).run(steps)).seen) seen.set(outcome, (seen.get(outcome) ?? 0) + count);
     }),
     { seed: SEED, numRuns: RUNS },

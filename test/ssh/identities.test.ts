@@ -72,11 +72,8 @@ describe('a key file', () => {
     ['Ed25519', ed],
   ])('can be a PKCS#8 %s key, plain or encrypted', async (_kind, key) => {
     const user = as([], { empty: true });
-    const clear = user.write('clear', key.export({ type: 'pkcs8', format: 'pem' }).toString());
-    const secret = user.write(
-      'secret',
-      key.export({ type: 'pkcs8', format: 'pem', cipher: 'aes-256-cbc', passphrase: 'open sesame' }).toString(),
-    );
+    const clear = user.write('clear', key.export({ type: 'pkcs8', format: 'pem' }));
+    const secret = user.write('secret', key.export({ type: 'pkcs8', format: 'pem', cipher: 'aes-256-cbc', passphrase: 'open sesame' }));
     const keys = new PrivateKeyCache();
     const open = await keys.open(clear);
     expect(open).toMatchObject({ kind: 'open' });
@@ -103,7 +100,7 @@ describe('a key file', () => {
     );
     expect(await errorForKey('-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n')).toMatch(/odd, which cannot be used: /);
     const { privateKey } = generateKeyPairSync('x25519');
-    expect(await errorForKey(privateKey.export({ type: 'pkcs8', format: 'pem' }).toString())).toMatch(
+    expect(await errorForKey(privateKey.export({ type: 'pkcs8', format: 'pem' }))).toMatch(
       /does not support key type x25519.*ssh-keygen -t ed25519/,
     );
     expect(await errorForKey('what is this')).toMatch(/ssh-keygen -p -f \S+odd/);

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ScriptOutputChunk, HostSession } from '../../src/model/session.js';
 import { describeSessions } from '../support/fixtures/sessions.js';
@@ -61,7 +61,7 @@ describeSessions('a session', ['linux'], (kind, opened) => {
         maxLength: 5,
       });
       await fc.assert(
-        fc.asyncProperty(words, async (args) => {
+        fc.property(words, async (args) => {
           const { stdout } = await session.run('for one do printf "%s\\0" "$one"; done', args, shortDeadline);
           expect(stdout).toBe(args.map((arg) => `${arg}\0`).join(''));
         }),

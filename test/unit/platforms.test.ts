@@ -11,10 +11,10 @@ const read = (path: string): string => readFileSync(new URL(path, ROOT), 'utf8')
 const describeHost = ({ debian, coreutils, java }: PlatformHost): string =>
   `Debian ${debian}${coreutils === 'uutils' ? ' with uutils' : ''}, Java ${java}`;
 
-function cellsOf({ id, kafka, hosts, node }: Platform): readonly string[] {
+function cellsOf({ id, kafka, hosts }: Platform): readonly string[] {
   const kinds = [...new Set(hosts.map(describeHost))];
   const described = kinds.length === 1 ? `${hosts.length} × ${kinds.join()}` : hosts.map(describeHost).join('; ');
-  return [`\`${id}\``, (kafka === '4' ? KAFKA_4 : DEFAULT_GENERATION).name, described, String(node ?? 'the one that runs the tests')];
+  return [`\`${id}\``, (kafka === '4' ? KAFKA_4 : DEFAULT_GENERATION).name, described];
 }
 
 describe('the table of platforms', () => {

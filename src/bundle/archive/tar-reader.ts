@@ -4,7 +4,8 @@ import { createReadStream } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
-import type { Parser, ReadEntry } from 'tar';
+import type { EntryData, Parser } from 'tar';
+import { errorReasonOf } from '../../errors/app-error.js';
 import { splitTarEntryPath, TarEntryError, MAX_UNPACKED_BYTES } from './entry-rules.js';
 import { VulnerabilityScanner } from './vulnerable-libraries.js';
 import { ArchiveTree } from './tree.js';
@@ -14,6 +15,7 @@ export class ArchiveError extends Error {
   override readonly name = 'ArchiveError';
 }
 
+const BLOCK_BYTES = 512;
 const CHUNK_BYTES = 1 << 18;
 const HEAD_BYTES = 1 << 20;
 const TOO_LARGE = `it extracts to more than ${MAX_UNPACKED_BYTES / 1024 ** 3} GiB`;
@@ -70,7 +72,7 @@ async function readTar(chunks: AsyncIterable<Buffer>, tree: ArchiveTree, inspect
   const tar = new TarReader(tree, inspected, TarParser);
   let total = 0;
   for await (const chunk of chunks) {
-    // Reject nested gzip: the tar parser would decompress it and bypass the size limit, whereas tar on a host would not.
+    // Tar on a host decompresses only once.
     if (total === 0 && fileFormatOf(chunk) === 'gzip') throw new ArchiveError('it is compressed twice');
     total += chunk.length;
     if (total > MAX_UNPACKED_BYTES) throw new ArchiveError(TOO_LARGE);
@@ -79,72 +81,93 @@ async function readTar(chunks: AsyncIterable<Buffer>, tree: ArchiveTree, inspect
   tar.end();
 }
 
+/** Receives the content of one entry. */
+interface EntrySink {
+  write(data: Uint8Array): void;
+  end(): void;
+}
+
 class TarReader {
   private readonly tree: ArchiveTree;
   private readonly inspected: readonly string[];
   private readonly parser: Parser;
   private entries = 0;
-  private nullBlocks = 0;
-  private complete = false;
+  private written = 0;
+  private sink: EntrySink | undefined;
+  /** The end-of-archive marker is two null blocks, and the parser stops at the first. Undefined until then. */
+  private markerEnd: number | undefined;
 
   constructor(tree: ArchiveTree, inspected: readonly string[], TarParser: typeof Parser) {
     this.tree = tree;
     this.inspected = inspected;
-    this.parser = new TarParser({
-      brotli: false,
-      zstd: false,
-      onReadEntry: (entry) => this.onEntry(entry),
-      onwarn: (_code, message) => {
-        throw new ArchiveError(this.entries > 0 ? `it is corrupt: ${message}` : 'it is not a tar or tar.gz file');
-      },
-    });
-    this.parser.on('nullBlock', () => (this.nullBlocks += 1));
-    this.parser.on('eof', () => (this.complete = true));
-    // The parser skips oversized metadata and unknown entry types, but tar on a host might extract them.
-    this.parser.on('ignoredEntry', (entry: ReadEntry) => {
-      throw new TarEntryError(entry.path, `it is of unsupported type ${entry.type}`);
-    });
-    this.parser.on('meta', (text: string) => {
-      // GNU tar takes a sparse file's name and content from the PAX header, but the tar parser here does not, so the two would disagree.
-      if (text.includes('GNU.sparse.')) throw new ArchiveError('it contains a sparse file');
-    });
+    this.parser = new TarParser({ strict: true });
   }
 
-  /** Throws at the first invalid entry. All handlers are synchronous, so there is no backpressure. */
+  /** Throws at the first invalid entry. */
   write(chunk: Buffer): void {
-    // Stop at the end-of-archive marker, because the tar parser would buffer any further input in memory.
-    if (!this.complete) this.parser.write(chunk);
+    const start = this.written;
+    this.written += chunk.length;
+    this.parser.push(chunk);
+    if (this.markerEnd === undefined && this.parseToEnd()) this.markerEnd = this.parser.offset + BLOCK_BYTES;
+    if (this.markerEnd === undefined || start >= this.markerEnd) return;
+    // The tar of some hosts goes on after a single null block, and would extract entries that were not inspected.
+    if (chunk.subarray(Math.max(0, this.markerEnd - BLOCK_BYTES - start), this.markerEnd - start).some(Boolean))
+      throw new ArchiveError('it has an entry that follows the end-of-archive marker');
   }
 
   end(): void {
     this.parser.end();
-    if (!this.complete) throw new ArchiveError('it is truncated (no end-of-archive marker)');
+    this.parseToEnd();
+    if (this.written < (this.markerEnd ?? Infinity)) throw new ArchiveError('it is truncated (no end-of-archive marker)');
   }
 
-  private keepHead(path: string, chunk: Buffer): void {
+  /** @returns false if the parser needs more input */
+  private parseToEnd(): boolean {
+    for (let event = this.nextEvent(); event !== undefined; event = this.nextEvent()) {
+      if (event.type === 'end') return true;
+      if (event.type === 'entry') this.sink = this.beginEntry(event.entry);
+      else if (event.type === 'body') this.sink?.write(event.data);
+      else this.sink?.end();
+    }
+    return false;
+  }
+
+  private nextEvent(): ReturnType<Parser['next']> {
+    try {
+      return this.parser.next();
+    } catch (error) {
+      throw new ArchiveError(this.entries > 0 ? `it is corrupt: ${errorReasonOf(error)}` : 'it is not a tar or tar.gz file');
+    }
+  }
+
+  private keepHead(path: string, chunk: Uint8Array): void {
     const head = this.tree.heads.get(path) ?? Buffer.alloc(0);
     if (head.length < HEAD_BYTES) this.tree.heads.set(path, Buffer.concat([head, chunk]));
   }
 
-  private onEntry(entry: ReadEntry): void {
-    const { path, type, mode = 0, linkpath: target = '', size } = entry;
+  private beginEntry({ path, type, mode = 0, linkpath: target = '', size, header, ignore }: EntryData): EntrySink {
     this.entries += 1;
-    if (this.nullBlocks > 0) throw new TarEntryError(path, 'it follows the end-of-archive marker');
+    // GNU tar takes a sparse file's name and content from the PAX header, but the tar parser here does not, so the two would disagree.
+    if (header.sparse === true) throw new ArchiveError('it contains a sparse file');
+    // The parser skips unknown entry types, but tar on a host might extract them.
+    if (ignore) throw new TarEntryError(path, `it is of unsupported type ${type}`);
     this.tree.unpackedBytes += size;
     if (this.tree.unpackedBytes > MAX_UNPACKED_BYTES) throw new ArchiveError(TOO_LARGE);
     if (size > 0 && !type.endsWith('File')) throw new TarEntryError(path, `it has content, which type ${type} does not allow`);
     const node = this.tree.add({ path, type, mode, target });
     const hash = createHash('sha256');
     const libraries = path.endsWith('.jar') ? new VulnerabilityScanner() : undefined;
-    entry.on('data', (chunk) => {
-      hash.update(chunk);
-      libraries?.update(chunk);
-    });
     const relative = splitTarEntryPath(path).slice(1).join('/');
-    if (this.inspected.includes(relative)) entry.on('data', (chunk) => this.keepHead(relative, chunk));
-    entry.on('end', () => {
-      for (const library of libraries?.vulnerableLibraries() ?? []) this.tree.oldLibraries.add(library);
-      if (node !== undefined && type.endsWith('File')) node.content = hash.digest('hex');
-    });
+    return {
+      write: (data) => {
+        hash.update(data);
+        libraries?.update(Buffer.from(data.buffer, data.byteOffset, data.length));
+        if (this.inspected.includes(relative)) this.keepHead(relative, data);
+      },
+      end: () => {
+        for (const library of libraries?.vulnerableLibraries() ?? []) this.tree.oldLibraries.add(library);
+        if (node !== undefined && type.endsWith('File')) node.content = hash.digest('hex');
+      },
+    };
   }
 }

@@ -91,6 +91,7 @@ function* header(data: HeaderData): Generator<Buffer> {
   const block = Buffer.alloc(BLOCK_BYTES);
   const needsPax = new Header({ ...data, uid: 0, gid: 0, uname: 'root', gname: 'root' }).encode(block);
   // A path that is split over two fields loses its final slash, by which bundle.sh tells a directory from a file.
-  if (needsPax || (data.type === 'Directory' && Buffer.byteLength(data.path ?? '') >= NAME_BYTES)) yield new Pax(data).encode();
+  if (needsPax || (data.type === 'Directory' && Buffer.byteLength(data.path ?? '') >= NAME_BYTES))
+    yield Buffer.from(new Pax(data).encode());
   yield block;
 }

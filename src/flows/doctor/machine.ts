@@ -1,28 +1,19 @@
-import { access, constants, mkdir, readFile, stat, statfs } from 'node:fs/promises';
+import { access, constants, mkdir, stat, statfs } from 'node:fs/promises';
 import { arch, platform } from 'node:os';
 import { join } from 'node:path';
 import { errorMessageOf } from '../../errors/app-error.js';
 import { cacheDirectory } from '../../bundle/cache.js';
-import { packageFileUrl } from '../../util/package-files.js';
 import type { DoctorFinding } from './finding.js';
 import { localHomeDir } from '../../hosts/paths.js';
 import { sum } from '../../util/collections.js';
 
-export async function checkNodeJsVersion(version = process.versions.node): Promise<DoctorFinding> {
-  const { engines } = JSON.parse(await readFile(packageFileUrl('package.json'), 'utf8')) as { engines: { node: string } };
-  const minimum = engines.node.replace(/^\D+/, '');
-  const message = `Node ${version} on ${platform()} ${arch()}`;
-  if (isAtLeast(version, minimum)) return { id: 'node', status: 'ok', message, fix: '' };
-  const fix = `Install Node ${minimum} or newer.`;
-  return { id: 'node', status: 'crit', message: `${message}; fams-ops needs ${minimum} or newer`, fix };
-}
-
-function isAtLeast(version: string, minimum: string): boolean {
-  const parts = (text: string): readonly number[] => text.split('.').map(Number);
-  const required = parts(minimum);
-  const differing = parts(version).findIndex((part, i) => part !== required[i]);
-  return differing === -1 || (parts(version)[differing] ?? 0) > (required[differing] ?? 0);
-}
+/** bin/run.js refuses a Node that is too old. */
+export const describeNode = (): DoctorFinding => ({
+  id: 'node',
+  status: 'ok',
+  message: `Node ${process.versions.node} on ${platform()} ${arch()}`,
+  fix: '',
+});
 
 /** @param downloads the size of each bundle that is not in the cache */
 export async function checkCacheDirectory(env: NodeJS.ProcessEnv, downloads: readonly number[]): Promise<DoctorFinding> {

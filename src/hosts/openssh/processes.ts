@@ -70,7 +70,7 @@ export class SshProcesses {
     for (const stream of streams) stream.on('error', () => undefined);
     const exited = new Promise<number | null | Error>((resolve) => {
       if (pid === undefined) void child.then(({ originalMessage }) => resolve(new Error(originalMessage)));
-      else child.once('exit', resolve);
+      else child.nodeChildProcess.once('exit', resolve);
     });
     const kill = (): void => {
       if (pid !== undefined && this.running.has(pid)) signalProcessGroup(pid, 'SIGTERM');

@@ -25,6 +25,7 @@ export async function startProxyCommand({ command, place }: ProxyCommand, env: N
   let exitStatus: string | null = null;
   child.stderr.on('data', (chunk: Buffer) => (stderr = `${stderr}${chunk.toString('utf8')}`.slice(-STDERR_TAIL_LENGTH)));
   child.once('exit', (code, signal) => (exitStatus = signal ?? String(code)));
+  // @ts-expect-error Node accepts a pair of its own streams, but @types/node declares only one of web streams.
   const stream = Duplex.from({ readable: child.stdout, writable: child.stdin });
   // Never remove this listener: the command may exit and break the pipe at any time.
   stream.on('error', () => undefined);

@@ -5,7 +5,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { PLATFORMS, type Platform, type PlatformHost } from '../../../src/model/platforms.js';
 import type { HostSystem } from '../../support/bed/bed.js';
 import { describeCluster, type ClusterOptions, type TestCluster } from '../../support/bed/cluster-fixture.js';
-import { condaForgeAvailable, condaNode } from '../../support/bed/conda-forge.js';
+import { condaForgeAvailable } from '../../support/bed/conda-forge.js';
 import { LATE_BATCHES } from '../../support/bed/fams.js';
 import { hostsWith, type TestInventory } from '../../support/bed/inventory.js';
 import { DEFAULT_GENERATION, KAFKA_4, type StreamingGeneration } from '../../support/bed/streaming-generations.js';
@@ -34,9 +34,9 @@ function inventoryOf(platform: Platform, { voter }: StreamingGeneration): TestIn
 }
 
 function optionsOf(platform: Platform): ClusterOptions {
-  const { hosts, kafka, node } = platform;
+  const { hosts, kafka } = platform;
   const generation = kafka === '4' ? KAFKA_4 : DEFAULT_GENERATION;
-  const needsCondaForge = node !== null || hosts.some(({ javaFrom }) => javaFrom === 'conda-forge');
+  const needsCondaForge = hosts.some(({ javaFrom }) => javaFrom === 'conda-forge');
   return {
     hosts: hosts.length,
     ...(hosts[0] && systemOf(hosts[0])),
@@ -53,16 +53,13 @@ export function describePlatform(id: string): void {
   const platform = PLATFORMS.find((one) => one.id === id);
   if (platform === undefined) throw new Error(`src/model/platforms.ts has no platform ${id}`);
   describeCluster(`platform ${id}`, optionsOf(platform), (cluster) => {
-    beforeAll(async () => {
-      if (platform.node !== null) cluster.fams.node = await condaNode(platform.node);
-    }, TIMEOUT_MS);
     testSoftware(platform, cluster);
     testMainJob(platform, cluster);
     testSubmit(platform, cluster);
   });
 }
 
-function testSoftware({ hosts, node }: Platform, { bed, fams }: TestCluster): void {
+function testSoftware({ hosts }: Platform, { bed }: TestCluster): void {
   it('has the software that its row names', async () => {
     for (const [i, { debian, coreutils, java }] of hosts.entries()) {
       const { stdout } = await bed.user(i + 1, ['sh', '-c', 'cat /etc/os-release; stat --version; java -version 2>&1']);
@@ -70,8 +67,6 @@ function testSoftware({ hosts, node }: Platform, { bed, fams }: TestCluster): vo
       expect(stdout.includes('GNU coreutils') ? 'GNU' : 'uutils').toBe(coreutils);
       expect(stdout).toMatch(new RegExp(`version "(?:1\\.)?${java}\\b`));
     }
-    const { stdout } = await bed.operator([fams.node, '--version']);
-    expect(stdout).toContain(node === null ? process.version : `v${node}.`);
   });
 }
 

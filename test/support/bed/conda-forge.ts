@@ -35,11 +35,6 @@ export async function condaJdk(major: number): Promise<string> {
   return existsSync(join(nested, 'bin', 'java')) ? nested : prefix;
 }
 
-/** The path of a `node` executable. */
-export async function condaNode(major: number): Promise<string> {
-  return join(await install('nodejs', major, []), 'bin', 'node');
-}
-
 const SERVERS = {
   mailpit: ['mailpit', '1.30.1'],
   minio: ['minio-server', '2025.01.20.14.49.07'],

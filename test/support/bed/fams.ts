@@ -40,8 +40,6 @@ export class Fams {
   env: Readonly<Record<string, string>> = {};
   /** Starts the program as an installed command does, with the heap options of its shell lines. */
   usesLauncher = false;
-  /** The Node that runs the program, unless the launcher does. */
-  node = process.execPath;
 
   /** The layers beneath the changes of `writeInventory`. */
   baseInventory: readonly TestInventory[] = [];
@@ -75,7 +73,7 @@ export class Fams {
     const end = args.indexOf('--');
     const own = end === -1 ? args : args.slice(0, end);
     return [
-      ...(this.usesLauncher ? [] : [this.node]),
+      ...(this.usesLauncher ? [] : [process.execPath]),
       this.program,
       ...own,
       '-i',
@@ -124,7 +122,7 @@ export class Fams {
   async bundle(): Promise<void> {
     // Resolving wheels asks the hosts for their Python, and outside the test bed their addresses are on the machine's real network.
     if (/^\s*requirements:/m.test(await readFile(this.inventory, 'utf8'))) throw new Error('resolve requirements inside the test bed');
-    await execa(this.node, [this.program, 'bundle', '-i', this.inventory], { timeout: 3 * DEADLINE_MS });
+    await execa(process.execPath, [this.program, 'bundle', '-i', this.inventory], { timeout: 3 * DEADLINE_MS });
   }
 
   /** One line per service, which changes when the service restarts. */

@@ -60,7 +60,7 @@ export async function startFakeKafka4(
   };
   const server = await startFakeServer((socket) => {
     const decoder = new FrameDecoder(1 << 20);
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       for (const frame of decoder.push(chunk)) send(socket, respond(frame, socket.localPort ?? 0));
     });
   });

@@ -1,5 +1,5 @@
 // Corrupted responses from a faulty or hostile peer, for property tests of parsers.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ByteReader } from '../../../src/wire/bytes.js';
 import { FUZZ_SEED, interruptAfter, MAX_GROWTH_BYTES, memoryMeter, RUN_FACTOR } from './fuzz-limits.js';
 
@@ -12,19 +12,19 @@ const RUNS = 500;
 const TIMEOUT_MS = 30_000 * RUN_FACTOR;
 
 /** Passes many corrupted responses to `read`, and fails if it hangs or allocates too much for one of them. */
-export function fuzzBinaryParser<T>(answers: fc.Arbitrary<T>, read: (answer: T) => void, runs = RUNS): void {
-  let last: T | undefined;
+export async function fuzzBinaryParser<T>(answers: fc.Arbitrary<T>, read: (answer: T) => void, runs = RUNS): Promise<void> {
   const property = fc.property(answers, (answer) => {
-    last = answer;
     const growth = memoryMeter();
-    read(answer);
+    interruptAfter(
+      TIMEOUT_MS,
+      () => read(answer),
+      () => fc.stringify(answer),
+    );
     if (growth() > MAX_GROWTH_BYTES) throw new Error(`allocated more than ${MAX_GROWTH_BYTES >> 20} MiB`);
   });
-  interruptAfter(
-    TIMEOUT_MS,
-    () => fc.assert(property, { seed: FUZZ_SEED, numRuns: runs * RUN_FACTOR }),
-    () => fc.stringify(last),
-  );
+  // Shrinking a response that hangs would repeat the wait hundreds of times.
+  const plugins = [fc.interruptAfterTimeLimit(TIMEOUT_MS, { failOnInterrupt: true })];
+  await fc.assert(property, { seed: FUZZ_SEED, numRuns: runs * RUN_FACTOR, plugins });
 }
 
 /** Counts the nested values, including arrays and objects. */

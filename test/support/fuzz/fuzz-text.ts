@@ -1,5 +1,5 @@
 // Fuzzes text parsers with random and corrupted input. The seed is fixed, so failures are reproducible.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { AppError } from '../../../src/errors/app-error.js';
 import { cpuTimer } from '../runner/cpu-time.js';
@@ -89,7 +89,7 @@ export async function fuzzTextParser(
     expect(growth()).toBeLessThan(MAX_GROWTH_BYTES);
   };
   const check = (texts: fc.Arbitrary<string>, count: number): Promise<void> =>
-    fc.assert(fc.asyncProperty(texts, take), { seed: FUZZ_SEED, numRuns: Math.ceil(count * RUN_FACTOR) });
+    fc.assert(fc.property(texts, take), { seed: FUZZ_SEED, numRuns: Math.ceil(count * RUN_FACTOR) });
   await check(corrupted(valid), runs);
   if (generated !== undefined) await check(generated, 3 * runs);
   // Shrinking a long text would repeat its slow parse hundreds of times.

@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { checkpointsOf } from '../../../src/features/applications/flows/checkpoints.js';
 import { afterMoves, formatChanges, pointRuns, type Move } from '../../../src/features/applications/model/changes.js';
@@ -165,7 +165,7 @@ describe.each(SHELLS)('%s', { timeout: 120_000 }, (shell) => {
   });
 });
 
-it('finds exactly the Kafka sources in an offsets file', () => {
+it('finds exactly the Kafka sources in an offsets file', async () => {
   const kafka = fc.dictionary(fc.constantFrom('a', 'b.c'), fc.dictionary(fc.nat(9).map(String), fc.maxSafeNat()));
   const other = fc.constantFrom('-', '7', '{"logOffset":3}', '{"a":', '[]');
   const property = fc.property(fc.boolean(), fc.array(fc.oneof(kafka, other)), (isKeyed, sources) => {
@@ -174,5 +174,5 @@ it('finds exactly the Kafka sources in an offsets file', () => {
       sources.filter((source) => typeof source !== 'string'),
     );
   });
-  fc.assert(property, { seed: FUZZ_SEED });
+  await fc.assert(property, { seed: FUZZ_SEED });
 });

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { chmodSync, existsSync, readFileSync, readlinkSync, rmSync, statSync, symlinkSync } from 'node:fs';
 import { basename } from 'node:path';
 import { execa } from 'execa';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { copyProgramFiles } from '../../../src/features/applications/live/checkpoint/program-files.js';
 import { readTemplate } from '../../../src/service-files/formats/templates.js';
@@ -127,7 +127,7 @@ describe.each(SHELLS)('%s', { timeout: 120_000 }, (shell) => {
 
   it('has counted exactly the records before its offset after each restore', async () => {
     const steps = fc.array(fc.constantFrom('consume', 'consume', 'backup', 'lose', 'go back'), { minLength: 4, maxLength: 8 });
-    const property = fc.asyncProperty(steps, async (history) => {
+    const property = fc.property(steps, async (history) => {
       const program = started();
       const total = `${program.paths.localCheckpoint}/total`;
       for (const step of ['consume', 'backup', ...history]) {

@@ -12,7 +12,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { diskReserveExecutor, segmentsDeleteExecutor } from '../../../src/apply/executors/disk-space.js';
 import type { ExecutorContext, ExecutorResult } from '../../../src/apply/executors/executor.js';
@@ -182,7 +182,7 @@ describe.each(SHELLS)('in %s', (shell) => {
   });
 });
 
-it('parses any output into finite numbers and plain names', () => {
+it('parses any output into finite numbers and plain names', async () => {
   const piece = fc.oneof(
     fc.string(),
     fc.constantFrom(
@@ -205,5 +205,5 @@ it('parses any output into finite numbers and plain names', () => {
     const { usedKb, kafkaKb } = parseDiskUsage(pieces.join(''), /./);
     expect(Number.isFinite(usedKb + kafkaKb)).toBe(true);
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
 });

@@ -2,7 +2,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { EMPTY_PARTITION, newCopy } from '../../../src/features/backup/model/copies.js';
 import { claimDirectory, commitManifest, openBackup } from '../../../src/features/backup/live/directory.js';
@@ -59,7 +59,7 @@ async function readAll(dir: string, saved: PartitionCopy): Promise<readonly RawR
 describe('the data files of a partition', () => {
   it('return the records that were written, and translate offsets and times like a linear search', () =>
     fc.assert(
-      fc.asyncProperty(batches, fc.nat(70), fc.integer({ min: 0, max: 2 ** 41 }), async (groups, offset, time) => {
+      fc.property(batches, fc.nat(70), fc.integer({ min: 0, max: 2 ** 41 }), async (groups, offset, time) => {
         const [{ dir, saved }, all] = [await writePartition(groups), groups.flat()];
         const indexOf = (matches: (record: RawRecord) => boolean): number => (all.some(matches) ? all.findIndex(matches) : all.length);
         const partition = new BackupPartition(await segmentsOf(dir, saved));
@@ -73,7 +73,7 @@ describe('the data files of a partition', () => {
 
   it('become batches within the size limit and without gaps, from any index on', () =>
     fc.assert(
-      fc.asyncProperty(batches, fc.nat(5), fc.integer({ min: 1500, max: 4000 }), async (groups, from, maxBytes) => {
+      fc.property(batches, fc.nat(5), fc.integer({ min: 1500, max: 4000 }), async (groups, from, maxBytes) => {
         const { dir, saved } = await writePartition(groups);
         const found: RawRecord[] = [];
         for await (const batch of producibleBatches(new BackupPartition(await segmentsOf(dir, saved)).slices(from, saved.records), {
@@ -94,7 +94,7 @@ describe('the data files of a partition', () => {
 
   it('are reported as damaged if one is changed, truncated or missing', () =>
     fc.assert(
-      fc.asyncProperty(batches, fc.nat(), fc.constantFrom('flip', 'truncate', 'remove'), async (groups, place, damage) => {
+      fc.property(batches, fc.nat(), fc.constantFrom('flip', 'truncate', 'remove'), async (groups, place, damage) => {
         const { dir, saved } = await writePartition(groups);
         const path = join(dir, readdirSync(dir)[place % groups.length] ?? '');
         const file = readFileSync(path);
@@ -107,9 +107,9 @@ describe('the data files of a partition', () => {
       RUNS,
     ));
 
-  it('cannot hang or crash the batch reader', () => {
-    const samples = fc.sample(batches, { seed: 42, numRuns: 10 }).map(([group = []], i) => buildBatch(group, i % 2 === 1));
-    fuzzBinaryParser(corrupted(samples), (batch) => {
+  it('cannot hang or crash the batch reader', async () => {
+    const samples = (await fc.sample(batches, { seed: 42, numRuns: 10 })).map(([group = []], i) => buildBatch(group, i % 2 === 1));
+    await fuzzBinaryParser(corrupted(samples), (batch) => {
       try {
         for (const { content: read } of recordsOfSlice({ batch, from: 0, to: Infinity, path: 'file' }))
           expect(read.length).toBeGreaterThan(0);

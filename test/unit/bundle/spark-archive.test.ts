@@ -141,7 +141,7 @@ describe('auto', () => {
     if (lock === undefined) throw new Error('no lock file');
     expect(bundle).toMatchObject({ ...assembledBundleIdentity(sparkProduct, lock), source: 'maven', scala: '2.10.7', connector: true });
     const modes = new Map<string, number | undefined>();
-    await list({ file: bundle.archive, onReadEntry: ({ path, mode }) => modes.set(path, mode) });
+    await list({ file: bundle.archive, onEntry: ({ path, mode }) => modes.set(path, mode) });
     for (const script of ['compute-classpath.sh', 'spark-class', 'spark-submit'])
       expect(modes.get(`spark-1.3.1/bin/${script}`)).toBe(0o755);
     expect(modes.get('spark-1.3.1/conf/log4j.properties')).toBe(0o644);

@@ -87,22 +87,22 @@ describe('corrupt input yields a value or one clear error:', { timeout: FUZZ_TIM
     });
   });
 
-  it.each(['server-alone.crt', 'intermediate.crt', 'root.crt'])('the DER bytes of %s', (name) => {
+  it.each(['server-alone.crt', 'intermediate.crt', 'root.crt'])('the DER bytes of %s', async (name) => {
     const read = (der: Buffer): void => {
       const damaged = pemOf('CERTIFICATE', der);
       const text = (one: string): string => (one === name ? damaged : ca.read(one));
       readAsDeployed(damaged);
       allowClearError(() => readAsListenerFiles(text('server-alone.crt') + text('intermediate.crt'), text('root.crt')));
     };
-    fuzzBinaryParser(corrupted([derOf(name)]), read, 200);
+    await fuzzBinaryParser(corrupted([derOf(name)]), read, 200);
   });
 
-  it('the DER bytes of a key', () => {
+  it('the DER bytes of a key', async () => {
     const der = serverKey.export({ type: 'pkcs8', format: 'der' });
     const chain = ca.read('server.crt');
     const read = (bytes: Buffer): void =>
       allowClearError(() => requireUsableCertificate(chain, NAME, readPrivateKey(file(pemOf('PRIVATE KEY', bytes)), undefined)));
-    fuzzBinaryParser(corrupted([der]), read, 200);
+    await fuzzBinaryParser(corrupted([der]), read, 200);
   });
 });
 

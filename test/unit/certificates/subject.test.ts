@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { parseSubject, subjectOfCertificate } from '../../../src/certificates/subject.js';
 
@@ -90,9 +90,9 @@ it.each([
   expect(parseSubject(text)).toBeNull();
 });
 
-it('never throws, and reads its own output unchanged', () => {
+it('never throws, and reads its own output unchanged', async () => {
   const parts = fc.constantFrom('CN=', 'O = ', 'E=', '1.2.3=', ',', ', ', '+', '/', '"', '\\', '#', ' ', 'a', 'ü', '0c', 'subject=');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(parts, { maxLength: 10 }), (pieces) => {
       const subject = parseSubject(`CN=${pieces.join('')}`);
       if (subject !== null) expect(parseSubject(subject)).toBe(subject);

@@ -1,5 +1,5 @@
 // How connectors are judged by what Connect, the workers' extension and the consumer groups report.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { patternOfAllFamilies } from '../../../src/features/connect/model/plugins/registry.js';
 import type { ConnectState, DeployedConnector, TaskActivity } from '../../../src/features/connect/model/admin.js';
@@ -224,14 +224,14 @@ it('warns of a connector that is stopped against the inventory', () => {
 });
 
 describe('the root cause', () => {
-  it('keeps the start and the end of any message, in one line', () => {
+  it('keeps the start and the end of any message, in one line', async () => {
     const property = fc.property(fc.array(fc.lorem(), { maxLength: 300, size: 'max' }), (lines) => {
       const cause = rootCauseOf(
         `java.lang.Error: outer\n\tat A.b(A.java:1)\nCaused by: a.b.Failure: first\n${lines.join('\n')}\n  the reason\n\t... 3 more`,
       );
       expect(cause).toMatch(/^Failure: first .{0,2000}the reason$/);
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 
   it('names the topic of a failed authorization', () => {

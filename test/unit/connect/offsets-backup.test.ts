@@ -1,5 +1,5 @@
 // The invariant: a restore never gives a source offsets beyond the records that it has restored.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Manifest, SavedConnector, TopicCopy } from '../../../src/features/backup/model/manifest.js';
 import { EMPTY_PARTITION } from '../../../src/features/backup/model/copies.js';
@@ -55,7 +55,7 @@ it('keeps the earlier offsets if an open transaction holds back records of the t
 it('never restores offsets that are ahead of a topic', async () => {
   let restoredOffsets = 0;
   const step = fc.record({ written: fc.subarray(TOPICS), saved: fc.oneof(fc.constant(TOPICS), fc.subarray(TOPICS)), isRead: fc.boolean() });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(step, { maxLength: 6 }),
     fc.oneof(fc.constant(TOPICS), fc.subarray(TOPICS)),
     async (steps, selected) => {

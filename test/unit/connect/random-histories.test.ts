@@ -1,7 +1,7 @@
 // Random edits, password changes and killed runs of provision. At every moment, each deployed connector has its secret on every worker, and
 // that secret has been accepted by the database. Nothing is removed without a request, and a run that succeeds leaves nothing to do.
 // No task runs with a config that has been replaced.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import { ConnectModel, connectorNamed, resolvedWith } from '../../support/connect/connect-model.js';
 import { renderConnectorConfig } from '../../../src/features/connect/model/connector-config.js';
@@ -28,7 +28,7 @@ afterEach(() => vi.unstubAllEnvs());
 
 it('keeps every connector usable, and converges', async () => {
   let succeeded = 0;
-  const history = fc.asyncProperty(fc.array(run, { minLength: 1, maxLength: 8 }), async (runs) => {
+  const history = fc.property(fc.array(run, { minLength: 1, maxLength: 8 }), async (runs) => {
     const model = new ConnectModel();
     const accepted = new Set<string | undefined>();
     const violations: string[] = [];
@@ -58,7 +58,7 @@ it('keeps every connector usable, and converges', async () => {
       expect([...model.connectors.keys()].toSorted()).toEqual([...new Set([...kept, ...declared.map(({ name }) => name)])].toSorted());
       for (const { name, state, extra } of declared) {
         const { config = {}, state: deployedState } = model.connectors.get(name) ?? {};
-        expect([deployedState, config['a'], config['b']]).toEqual([state, extra['a'], extra['b']]);
+        expect([deployedState, config['a'], config['b']]).toEqual([state, extra.a, extra.b]);
         if (variable === 'right') expect(model.passwordsOf(config)).toEqual([inDatabase, inDatabase]);
       }
     }

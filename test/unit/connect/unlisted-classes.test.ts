@@ -37,7 +37,7 @@ it('finds the classes that Connect can instantiate, and no others', async () => 
   expect(await pluginClassesIn(jars)).toEqual({ classes: ['example.Mask$Value', 'example.Sink'], unlisted: ['example.Mask$Value'] });
 });
 
-it('survives corrupt class files', () => {
+it('survives corrupt class files', async () => {
   const bytes = readFileSync(join(dir, 'example/Mask.class'));
   const interfaces = ['java/lang/Cloneable', `${API}.Transformation`.replaceAll('.', '/')];
   expect(parseJavaClassFile(bytes)).toMatchObject({
@@ -46,5 +46,5 @@ it('survives corrupt class files', () => {
     interfaces,
     isInstantiable: false,
   });
-  fuzzBinaryParser(corrupted([bytes]), parseJavaClassFile);
+  await fuzzBinaryParser(corrupted([bytes]), parseJavaClassFile);
 });

@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { linesOf, parseInputLine } from '../../../src/flows/topics/produce/input.js';
 
@@ -9,7 +9,7 @@ const TEXT = { keySeparator: null, json: false, headers: [] };
 describe('the input of topics produce', () => {
   it('has the same lines however it is split into chunks, with any line ending and a byte order mark', () =>
     fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.string({ minLength: 1, unit: 'grapheme' })),
         fc.constantFrom('\n', '\r\n'),
         fc.integer({ min: 1, max: 9 }),

@@ -1,5 +1,5 @@
 // The inventory that init writes for an existing cluster.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { adoptCluster } from '../../../src/inventory/adopt/render.js';
 import type { ClusterSurvey, SurveyedTopic } from '../../../src/inventory/adopt/survey.js';
@@ -83,8 +83,8 @@ const anyAcl = fc.constantFrom('Topic', ...Object.keys(OPERATIONS)).chain((resou
 );
 
 describe('users', () => {
-  it('never gain or lose access that the differences do not list', () => {
-    fc.assert(
+  it('never gain or lose access that the differences do not list', async () => {
+    await fc.assert(
       fc.property(fc.array(anyAcl, { maxLength: 4 }), (acls) => {
         const { cluster, listed } = adopt({ acls, topics: [topic('a')] });
         const declared = cluster.users.flatMap(requiredAclsOf).map(asAcl);
@@ -104,9 +104,9 @@ describe('users', () => {
     );
   });
 
-  it('keep any name as text', () => {
+  it('keep any name as text', async () => {
     const read: Acl = { ...asAcl({ user: 'u', operation: 'read', on: 'group', name: '', pattern: 'prefix' }) };
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(fc.string({ unit: 'binary', minLength: 1 }), fc.constantFrom('x\nhosts: [evil]', "it's: #", '\u201cq\u201d', 'null')),
         (name) => {
@@ -131,7 +131,7 @@ describe('users', () => {
 });
 
 describe('topics', () => {
-  it('keep their exact values', () => {
+  it('keep their exact values', async () => {
     const value = fc
       .oneof(
         fc.bigInt(1n, 2n ** 63n - 1n),
@@ -139,7 +139,7 @@ describe('topics', () => {
         fc.constant(-1),
       )
       .map(String);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom('1e3', 'true', '007', 'a.b', '-', '_schemas'), value, value, (name, ms, bytes) => {
         const config = { 'retention.ms': ms, 'retention.bytes': bytes };
         expect(adopt({ topics: [topic(name, config)] }).topics).toMatchObject([{ name, config }]);

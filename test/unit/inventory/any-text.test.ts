@@ -1,5 +1,5 @@
 // Fuzz tests: any inventory is either rejected with a clear message or yields values that are safe in scripts and config files.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AppError } from '../../../src/errors/app-error.js';
 import type { Cluster } from '../../../src/model/cluster.js';
@@ -122,8 +122,8 @@ it('accepts the complete inventory', () => {
 });
 
 describe('handles any value at', () => {
-  it.each(leaves(full()).map((path) => [path.join('.'), path] as const))('%s', (_, path) => {
-    fc.assert(
+  it.each(leaves(full()).map((path) => [path.join('.'), path] as const))('%s', async (_, path) => {
+    await fc.assert(
       fc.property(anything, (value) => {
         const cluster = outcome(yaml(withValue(path, value)));
         if (cluster === undefined) return;
@@ -141,12 +141,12 @@ describe('handles any value at', () => {
   });
 });
 
-it('handles any key in any mapping', { timeout: 300_000 }, () => {
+it('handles any key in any mapping', { timeout: 300_000 }, async () => {
   const mappings = leaves(full()).filter((path) => {
     const value = path.reduce<unknown>((inner, part) => Reflect.get(inner as object, part), full());
     return typeof value === 'object' && !Array.isArray(value);
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...mappings),
       fc.oneof(nasty, fc.string({ unit: 'binary', maxLength: 20 })),
@@ -159,7 +159,7 @@ it('handles any key in any mapping', { timeout: 300_000 }, () => {
   );
 });
 
-it('handles arbitrary text and arbitrary edits to a valid inventory', () => {
+it('handles arbitrary text and arbitrary edits to a valid inventory', async () => {
   const valid =
     'cluster: fams\nhosts:\n  - &a { address: 10.0.0.1, kafka: { config: { num.partitions: 3 } } }\n  - *a\ntopics: [{ name: x }]\n';
   const piece = fc.oneof(
@@ -187,11 +187,11 @@ it('handles arbitrary text and arbitrary edits to a valid inventory', () => {
       ',',
     ),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (text) => void outcome(text)),
     { numRuns: 170 * EFFORT },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(valid.length), fc.nat(6), piece), { maxLength: 5 }), (edits) => {
       outcome(edits.reduce((text, [at, length, what]) => text.slice(0, at) + what + text.slice(at + length), valid));
     }),

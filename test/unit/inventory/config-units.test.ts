@@ -1,5 +1,5 @@
 // Tests units in Kafka's configs: they give the same cluster as the plain number, and a wrong one is refused at its line.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { configKeyJsonSchemas } from '../../../src/inventory/schema/config-keys.js';
 import { convertConfigValue } from '../../../src/inventory/text/config-quantities.js';
@@ -114,37 +114,37 @@ describe('any quantity', () => {
   const KEYS = Object.entries({ 'a.ms': 1n, 'a.seconds': 1000n, 'a.minutes': 60_000n, 'a.hours': 3_600_000n });
   const count = fc.bigInt({ min: 0n, max: 10n ** 12n });
 
-  it('of time is converted exactly or refused', () => {
+  it('of time is converted exactly or refused', async () => {
     const property = fc.property(count, fc.constantFrom(...MS), fc.constantFrom(...KEYS), (n, [unit, ms], [key, step]) => {
       const { text, fault } = convertConfigValue(key, `${n}${unit}`, LONG);
       expect(fault === undefined ? BigInt(text) * step : null).toBe((n * ms) % step === 0n ? n * ms : null);
       expect(convertConfigValue('a.bytes', `${n}${unit}`, LONG).fault).toBeDefined();
     });
-    fc.assert(property, SEEDED);
+    await fc.assert(property, SEEDED);
   });
 
-  it('of bytes is converted exactly', () => {
+  it('of bytes is converted exactly', async () => {
     const property = fc.property(count, fc.constantFrom(...BYTES), (n, [unit, bytes]) => {
       expect(convertConfigValue('a.bytes', `${n}${unit}`, LONG)).toEqual({ text: String(n * bytes) });
       expect(convertConfigValue('a.ms', `${n}${unit}`, LONG).fault).toBeDefined();
     });
-    fc.assert(property, SEEDED);
+    await fc.assert(property, SEEDED);
   });
 
-  it('can be copied from a plan into the inventory, and is then within 5%', () => {
+  it('can be copied from a plan into the inventory, and is then within 5%', async () => {
     const property = fc.property(fc.integer({ min: 1 }), fc.constantFrom('retention.ms', 'retention.bytes'), (n, key) => {
       const { text } = convertConfigValue(key, humanConfigValue(key, String(n)) ?? '', LONG);
       expect(Math.abs(Number(text) - n) / n).toBeLessThanOrEqual(0.05);
     });
-    fc.assert(property, SEEDED);
+    await fc.assert(property, SEEDED);
   });
 
-  it('becomes digits or stays as written', () => {
+  it('becomes digits or stays as written', async () => {
     const property = fc.property(fc.string({ unit: fc.constantFrom(...'0129. -/dhmsiBGMk'.split('')) }), (written) => {
       const { text } = convertConfigValue('retention.bytes', written, LONG);
       expect(text === written || /^\d+$/.test(text)).toBe(true);
     });
-    fc.assert(property, SEEDED);
+    await fc.assert(property, SEEDED);
   });
 });
 

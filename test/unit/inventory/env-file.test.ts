@@ -1,6 +1,6 @@
 // The envFile: its syntax, and that the environment counts only without it.
 import { mkdirSync, symlinkSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { codeFilesOf } from '../../../src/features/applications/live/software/code-files.js';
 import { envFileVariablesOf, withEnvFileVariables } from '../../../src/features/monitor/live/variables.js';
@@ -22,12 +22,12 @@ describe('syntax', () => {
     'A=old\nB=`two`\nA=one',
   ])('reads %j', (text) => expect(parseEnvFile(text, 'a.env')).toEqual({ A: 'one', B: 'two' }));
 
-  it('keeps any quoted text, and expands nothing', () => {
+  it('keeps any quoted text, and expands nothing', async () => {
     const text = fc.string({ unit: fc.constantFrom(...'a #$={}"`\\n\n\tü密'.split('')) });
     const property = fc.property(text, text, (A, B) => {
       expect(parseEnvFile(`A='${A}'\nB='${B}'`, 'a.env')).toEqual({ A, B });
     });
-    fc.assert(property, { seed: 1, numRuns: 500 });
+    await fc.assert(property, { seed: 1, numRuns: 500 });
     expect(parseEnvFile('A=$(id)${B}==\nB=\nC= # none', 'a.env')).toEqual({ A: '$(id)${B}==', B: '', C: '' });
   });
 

@@ -1,7 +1,7 @@
 // Any split of an inventory gives the same cluster, the same files on the hosts and the same digest as its flat form.
 import { readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { formatMergedInventory } from '../../../src/inventory/include/format.js';
@@ -75,7 +75,7 @@ it.each(['article', 'production', 'connect', 'west'])('%s.yaml', { timeout: 120_
     [1, [relative('shared', FILES[0] ?? '')]],
     [TOP, [join('shared', 'base.yaml'), 'teams/*.yaml']],
   ]);
-  const property = fc.asyncProperty(fc.infiniteStream(fc.noBias(fc.nat())), async (numbers) => {
+  const property = fc.property(fc.iterator(fc.noBias(fc.nat()), { minLength: Infinity }), async (numbers) => {
     const parts = split(value, '', [...FILES.keys()], (count) => Number(numbers.next().value) % count);
     for (const [i, part] of parts.entries())
       project.write({

@@ -1,6 +1,6 @@
 // The inventories that "init" and "demo" generate.
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AppError } from '../../../src/errors/app-error.js';
 import type { ComponentName } from '../../../src/model/cluster.js';
@@ -127,12 +127,12 @@ describe('initInventory', () => {
     expect(usage(() => renderStarterInventory(['a'], { name: 'Fams', schema: '' }))).toContain('cluster name');
   });
 
-  it('either rejects its arguments or writes a valid inventory', () => {
+  it('either rejects its arguments or writes a valid inventory', async () => {
     const word = fc.oneof(fc.domain(), fc.ipV4(), fc.string({ maxLength: 8 }), fc.constantFrom('true', 'a', '~', '0x1', 'a\nb'));
     const target = fc
       .tuple(fc.option(word), word, fc.option(fc.nat(70_000)))
       .map(([user, host, port]) => `${user === null ? '' : `${user}@`}${host}${port === null ? '' : `:${port}`}`);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(target, { minLength: 1, maxLength: 4 }), (targets) => {
         let text;
         try {

@@ -1,5 +1,5 @@
 // Other spellings of an inventory give the same cluster, and errors in them keep their line.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse as parseYaml } from 'yaml';
 import { changeHostAddress } from '../../../src/inventory/text/change-address.js';
@@ -24,12 +24,12 @@ topics:
     expect(topicsOf(merged)).toEqual(topicsOf(plain));
   });
 
-  it("agree with the YAML library's own", () => {
+  it("agree with the YAML library's own", async () => {
     const mapping = fc.record({
       own: fc.dictionary(fc.constantFrom('a', 'b', 'c'), fc.nat(9)),
       merged: fc.array(fc.nat(), { maxLength: 2 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(mapping, { minLength: 1, maxLength: 5 }), (mappings) => {
         const lines = mappings.map(({ own, merged }, i) => {
           const merge = i === 0 ? [] : [`<<: [${merged.map((other) => `*m${other % i}`).join(', ')}]`];
@@ -92,8 +92,8 @@ describe('durations', () => {
     },
   );
 
-  it('add up their parts', () => {
-    fc.assert(
+  it('add up their parts', async () => {
+    await fc.assert(
       fc.property(fc.nat(400), fc.nat(99), fc.nat(99), fc.integer({ min: 1, max: 99 }), (d, h, m, s) => {
         const ms = String((((d * 24 + h) * 60 + m) * 60 + s) * 1000);
         expect([retention(`${d}d${h}h${m}m${s}s`), retention(`P${d}DT${h}H${m}M${s}S`)]).toEqual([ms, ms]);

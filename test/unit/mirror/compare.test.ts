@@ -1,5 +1,5 @@
 // Tests the comparison of two logs against their known differences, and the checksums that it relies on.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compareKeys } from '../../../src/features/mirror/model/compare/keys.js';
 import { compareRecords, type Reading } from '../../../src/features/mirror/model/compare/records.js';
@@ -39,7 +39,7 @@ const distinct = (count: number, from = 0): readonly Entry[] =>
 describe('compareRecords', () => {
   it('finds equal logs equal, however many records look alike or were in flight', () =>
     fc.assert(
-      fc.asyncProperty(fc.array(fc.nat(1), { maxLength: 150, size: 'max' }), fc.nat(40), fc.nat(), async (values, inFlight, copied) => {
+      fc.property(fc.array(fc.nat(1), { maxLength: 150, size: 'max' }), fc.nat(40), fc.nat(), async (values, inFlight, copied) => {
         const all = values.map((value, id): Entry => ({ id, value, time: Math.floor(id / 25), state: 'committed' }));
         const flying = Math.min(inFlight, all.length);
         const copies = all.slice(0, all.length - (copied % (flying + 1)));
@@ -50,7 +50,7 @@ describe('compareRecords', () => {
 
   it('counts the records that are missing or added anywhere', () =>
     fc.assert(
-      fc.asyncProperty(fc.nat(120), fc.nat(120), fc.nat(30), fc.nat(30), async (length, at, removed, added) => {
+      fc.property(fc.nat(120), fc.nat(120), fc.nat(30), fc.nat(30), async (length, at, removed, added) => {
         const all = distinct(length);
         const copies = all.toSpliced(at, removed, ...distinct(added, 1000));
         const lacking = all.length + added - copies.length;
@@ -80,7 +80,7 @@ describe('compareKeys', () => {
 
   it.each([1_000_000, 8])('agrees with the live keys, with memory for %i keys', (maxKeys) =>
     fc.assert(
-      fc.asyncProperty(writes, fc.nat(120), async (written, cleaned) => {
+      fc.property(writes, fc.nat(120), async (written, cleaned) => {
         const all = written.map((one, id): Entry & typeof one => ({ ...one, id, value: 0, time: id, state: 'committed' }));
         const live = liveKeysOf(all);
         const compacted = all.filter(({ id, key }) => id >= cleaned || live.get(key) === id);
@@ -106,9 +106,9 @@ describe('digestOf', () => {
     headers: fc.array(fc.record({ key: fc.constantFrom('', 'a'), value: bytes }), { maxLength: 2 }),
   });
 
-  it('differs if the key, the value, a header or the timestamp does', () => {
+  it('differs if the key, the value, a header or the timestamp does', async () => {
     const records = new Map(
-      fc.sample(record, { seed: 1, numRuns: 3000 }).map((one) => [JSON.stringify(one), digestOf({ ...one, offset: 0 }).digest]),
+      (await fc.sample(record, { seed: 1, numRuns: 3000 })).map((one) => [JSON.stringify(one), digestOf({ ...one, offset: 0 }).digest]),
     );
     expect(new Set(records.values()).size).toBe(records.size);
     expect([...records.values()].every((digest) => Number.isSafeInteger(digest) && digest > 0)).toBe(true);

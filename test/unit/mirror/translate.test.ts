@@ -1,5 +1,5 @@
 // Tests the translation of group offsets between logs that markers, compaction and retention have made different.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { translateGroups, type Translation } from '../../../src/features/mirror/live/translate.js';
 import { SimulatedCluster } from '../../mirror-model/cluster.js';
@@ -61,7 +61,7 @@ const isSubsequence = (part: readonly number[], whole: readonly number[]): boole
 describe('translateGroups', () => {
   it('is exact if only the markers differ', () =>
     fc.assert(
-      fc.asyncProperty(records, fc.nat(), async (all, position) => {
+      fc.property(records, fc.nat(), async (all, position) => {
         const { wanted, gets, unread, reread, missing } = await translate(all, position, false);
         expect([gets, unread, reread, missing]).toEqual([wanted, wanted.length, 0, 0]);
       }),
@@ -70,7 +70,7 @@ describe('translateGroups', () => {
 
   it('never skips a record that the target has, and counts the others, if records were removed from either log', () =>
     fc.assert(
-      fc.asyncProperty(records, fc.nat(), async (all, position) => {
+      fc.property(records, fc.nat(), async (all, position) => {
         const { wanted, gets, kept, reread, missing } = await translate(all, position, true);
         expect(isSubsequence(kept, gets)).toBe(true);
         expect(gets.length).toBe(wanted.length - missing + reread);

@@ -1,5 +1,5 @@
 // The alert logic on seeded random histories with a fake clock. The oracle knows only when each fault began and ended.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { CheckReport } from '../../../src/model/check.js';
 import { ops, remedy } from '../../../src/model/checks/remedy.js';
@@ -73,7 +73,7 @@ const EPISODES: readonly (readonly [string, number | null, (round: number, round
   ['silenced work', null, (round, rounds) => ({ reports: round < rounds - 2 ? brokerDown('a', round) : [], isSilenced: true })],
 ];
 
-it('each lasting fault gives one alert and one resolution, and planned work gives none', () => {
+it('each lasting fault gives one alert and one resolution, and planned work gives none', async () => {
   const history = fc.array(fc.tuple(fc.constantFrom(...EPISODES), fc.integer({ min: 33, max: 55 })), { minLength: 1, maxLength: 6 });
   const property = fc.property(
     history,
@@ -96,7 +96,7 @@ it('each lasting fault gives one alert and one resolution, and planned work give
       expect(monitor.state).toMatchObject({ tracks: [], incidents: [] });
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 60 });
+  await fc.assert(property, { seed: 1, numRuns: 60 });
 });
 
 it('reminds, and reports an independent fault and its end meanwhile', () => {

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { send, sendHeartbeat } from '../../../src/features/monitor/live/send.js';
 import { fitMessage } from '../../../src/features/monitor/model/message.js';
@@ -126,14 +126,14 @@ it('takes an unknown check of Healthchecks for a failure', async () => {
   await expect(sendHeartbeat('URL', { URL: origin })).rejects.toThrow('not found');
 });
 
-it('fits any incidents into a chat, and leaves the others to the next message', () => {
+it('fits any incidents into a chat, and leaves the others to the next message', async () => {
   const texts = fc.array(fc.string({ unit: 'binary', maxLength: 300, size: 'max' }), { minLength: 1, maxLength: 12 });
   const fits = (body: string): boolean => Buffer.byteLength(body) <= 1500;
   const property = fc.property(texts, (some) => {
     const { body, notices } = fitMessage(messageOf(some), fits);
     expect([fits(body), body.match(/^Remedy: Run/gm)?.length]).toEqual([true, notices.length]);
   });
-  fc.assert(property, { seed: 1, numRuns: 12 });
+  await fc.assert(property, { seed: 1, numRuns: 12 });
 });
 
 it("posts the manual's JSON to a webhook", async () => {

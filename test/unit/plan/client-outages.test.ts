@@ -1,5 +1,5 @@
 // Plans that could cut clients off: a higher min.insync.replicas, the first certificate from `tls`, and software that fills a disk.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { metadataOf } from '../../../src/model/queries/topics.js';
 import type { ResolvedCluster } from '../../../src/model/resolved.js';
@@ -31,9 +31,9 @@ function stageFor(isr: readonly number[], from: number | null, to: number, recov
 const risksOf = (...given: Parameters<typeof stageFor>): readonly string[] =>
   stageFor(...given).actions.flatMap(({ risks }) => risks.map(({ name }) => name));
 
-it('has a risk exactly if a writable partition would reject writes', () => {
+it('has a risk exactly if a writable partition would reject writes', async () => {
   const count = fc.integer({ min: 1, max: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(count, count, count, (inSync, from, to) => {
       expect(risksOf(IDS.slice(0, inSync), from, to)).toEqual(from <= inSync && inSync < to ? ['min-isr'] : []);
     }),

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { AppError } from '../../../src/errors/app-error.js';
 import { parseInventory } from '../../../src/inventory/parse.js';
@@ -228,11 +228,11 @@ describe('a certificate that is no longer in the inventory', () => {
   });
 });
 
-it('keeps each earlier credential working and reported until it is removed, and never brings an issued one back', () => {
+it('keeps each earlier credential working and reported until it is removed, and never brings an issued one back', async () => {
   const clusters = ['passwordEnv: A', 'certificate: true', 'certificate: true, certificateRevision: 2', 'certificate: CN=node'].map(
     shopWith,
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.constantFrom(...clusters), fc.boolean()), { maxLength: 10 }), (steps) => {
       let state = EMPTY_SECURITY_STATE;
       const [working, shutOut] = [new Set<string>(), new Set<string>()];

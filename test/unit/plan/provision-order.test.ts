@@ -1,5 +1,5 @@
 // The order of the stages of provision, whichever code contributes them.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Stage } from '../../../src/model/plan/action.js';
 import { inProvisionOrder, placeStages, PROVISION_ORDER, type ProvisionPlace } from '../../../src/plan/provision-order.js';
@@ -17,8 +17,8 @@ it.each<[rule: string, ...places: ProvisionPlace[]]>([
   ['a connector that crashes the workers is paused before they must be ready', 'halt-connectors', 'clients', 'connectors', 'mirror'],
   ['a partition has its new replicas before its only broker restarts', 'start', 'add-replicas-first', 'restart-brokers'],
   ['leaders are elected after everything that moves them', 'restart-brokers', 'add-replicas', 'remove-replicas', 'leaders'],
-])('%s', (_rule, ...places) => {
-  fc.assert(
+])('%s', async (_rule, ...places) => {
+  await fc.assert(
     fc.property(fc.shuffledSubarray(places, { minLength: places.length }), (contributed) => {
       expect(ordered(contributed)).toEqual(places);
     }),

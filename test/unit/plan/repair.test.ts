@@ -1,5 +1,5 @@
 // The repair of damaged files never gives up the last copy of the metadata, and verify, status and start agree on the cause.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { facts as factsSource } from '../../../src/model/checks/check.js';
 import { buildCheckEvidence, perHostEvidenceEntry } from '../../../src/model/checks/evidence.js';
@@ -27,7 +27,7 @@ const withDamage = (facts: FactsByHost, host: string, dir: string, losesMetadata
     scans: { [dir]: { isLoaded: false, damaged: [{ name: NAME, problem: 'is empty', losesMetadata }] } },
   }));
 
-it.each([1, 3, 5])('never lets the emptied ones of %i controllers form a majority, and asks unless the others have one', (size) => {
+it.each([1, 3, 5])('never lets the emptied ones of %i controllers form a majority, and asks unless the others have one', async (size) => {
   const hosts = HOSTS.slice(0, size);
   const { resolved } = kraftCluster({ hosts });
   const healthy = kraftFacts(resolved);
@@ -50,7 +50,7 @@ it.each([1, 3, 5])('never lets the emptied ones of %i controllers form a majorit
     expect(actions.some(({ risks }) => risks.length > 0)).toBe(lost.length > 0 && good.length > 0 && good.length < size / 2);
     for (const host of those('rebuildable', 'lost')) expect(actions.find((action) => action.host === host)?.kind).toBe('service-stop');
   });
-  fc.assert(property, { seed: FUZZ_SEED, numRuns: 200 });
+  await fc.assert(property, { seed: FUZZ_SEED, numRuns: 200 });
 });
 
 const { resolved } = kraftCluster({ hosts: [A] });

@@ -1,5 +1,5 @@
 // Fuzz tests for the parsers of status pages, state files and documents.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, it } from 'vitest';
 import { parseCalculatorEpoch, parseHotList } from '../../../src/features/streaming/hot-list/document.js';
 import { readProperties } from '../../../src/service-files/formats/properties-parser.js';

@@ -1,5 +1,5 @@
 // Redaction of secrets in the `diag` archive.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { REDACTED, createRedactor } from '../../../src/run/redaction.js';
 import { cpuTimer } from '../../support/runner/cpu-time.js';
@@ -35,9 +35,9 @@ const noise = fc.array(fc.constantFrom('broker.id=1', '[2026-01-01] INFO started
 const around = (lines: readonly string[], line: string): string => [...lines, line, ...lines].join('\n');
 
 describe('redacts a secret', { timeout: TIMEOUT_MS }, () => {
-  it('after a key and a separator, up to the end of the line', () => {
+  it('after a key and a separator, up to the end of the line', async () => {
     const separator = fc.constantFrom('=', ': ', ' = ', '\t:\t', ' => ', '="', "='", '": "');
-    fc.assert(
+    await fc.assert(
       fc.property(noise, key, separator, printable, fc.constantFrom('', '"', "' tail", ' tail'), (lines, name, by, hidden, tail) => {
         const redacted = text(around(lines, `x ${name}${by}${hidden}${tail}`));
         expect(redacted).not.toContain('hunter2');
@@ -48,8 +48,8 @@ describe('redacts a secret', { timeout: TIMEOUT_MS }, () => {
     );
   });
 
-  it('after a command-line option, and after a space in a properties file', () => {
-    fc.assert(
+  it('after a command-line option, and after a space in a properties file', async () => {
+    await fc.assert(
       fc.property(
         noise,
         key.filter((name) => name !== 'pass'),
@@ -102,9 +102,9 @@ describe('redacts a secret', { timeout: TIMEOUT_MS }, () => {
     ]);
   });
 
-  it('in the credentials of a URL', () => {
+  it('in the credentials of a URL', async () => {
     const url = fc.constantFrom('http', 'https', 'ftp', 'jdbc:mysql', 'git+ssh', 'socks5');
-    fc.assert(
+    await fc.assert(
       fc.property(noise, url, printable, (lines, scheme, hidden) => {
         const encoded = encodeURIComponent(hidden).replace(/'/g, '%27');
         for (const user of ['', 'me:', 'me:a@b:']) {
@@ -130,8 +130,8 @@ describe('redacts a secret', { timeout: TIMEOUT_MS }, () => {
     expect(text(`${twice}\nbetween\n${twice}`)).toBe(`${REDACTED}\nbetween\n${REDACTED}`);
   });
 
-  it('with a known value anywhere, whether plain, JSON-escaped or URL-encoded', () => {
-    fc.assert(
+  it('with a known value anywhere, whether plain, JSON-escaped or URL-encoded', async () => {
+    await fc.assert(
       fc.property(noise, secret, (lines, hidden) => {
         const withSecret = createRedactor([hidden]);
         const redacted = withSecret.text(
@@ -144,8 +144,8 @@ describe('redacts a secret', { timeout: TIMEOUT_MS }, () => {
     expect(createRedactor(['abc', '']).text('abc abcd abc.')).toBe(`${REDACTED} abcd ${REDACTED}.`);
   });
 
-  it('under a sensitive key of a JSON value, at any depth', () => {
-    fc.assert(
+  it('under a sensitive key of a JSON value, at any depth', async () => {
+    await fc.assert(
       fc.property(key, printable, fc.constantFrom('said', 'list', 'deep'), (name, hidden, where) => {
         const nested = { said: { [name]: hidden, other: 1 }, list: [{ [name]: [hidden] }], deep: { a: { b: { [name]: { c: hidden } } } } };
         const redacted = value({ [where]: nested[where] });

@@ -1,6 +1,6 @@
 // A change of comments restarts nothing, and any other change does, wherever a run is interrupted.
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Layout } from '../../../src/model/component.js';
 import type { HostFacts } from '../../../src/model/facts.js';
@@ -155,8 +155,8 @@ describe('provision', () => {
   it.each([
     ['never restarts a service for comments', 1],
     ['ends with every service on the planned settings', 3],
-  ])('%s', (_, settings) => {
-    fc.assert(
+  ])('%s', async (_, settings) => {
+    await fc.assert(
       fc.property(histories(settings), (runs) => {
         const host = new Host();
         for (const run of runs) {

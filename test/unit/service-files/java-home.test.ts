@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { quoteShellArg, splitShellWords } from '../../../src/errors/shell-quote.js';
 import type { Host } from '../../../src/model/cluster.js';
@@ -57,9 +57,9 @@ it('a trial fails for a Java that starts but is too old', async () => {
   expect([await trial(8), await trial(17)]).toEqual([null, 'it is Java 11.0.2, but Java 17 or later is required']);
 });
 
-it('splits any quoted command line into its arguments', () => {
+it('splits any quoted command line into its arguments', async () => {
   const words = fc.array(fc.string({ unit: fc.constantFrom('a', ' ', "'", '\\', '\n', '$', '"', '/') }));
-  fc.assert(
+  await fc.assert(
     fc.property(words, (args) => {
       expect(splitShellWords(args.map(quoteShellArg).join(' \\\n  '))).toEqual(args);
     }),

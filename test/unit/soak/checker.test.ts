@@ -144,7 +144,7 @@ describe('the search for secrets', () => {
     ['RSA', () => generateKeyPairSync('rsa', { modulusLength: 1024 })],
   ])('finds an %s private key in JSON, but not its public key', (_type, generate) => {
     const { privateKey, publicKey } = generate();
-    const pem = privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
+    const pem = privateKey.export({ type: 'pkcs8', format: 'pem' });
     const canaries = new Canaries();
     canaries.addPrivateKeys('key', pem);
     expect(canaries.foundIn(Buffer.from(JSON.stringify({ pem })))).toEqual(['key']);

@@ -20,7 +20,7 @@ const listenTo = (signal: AbortSignal): void => {
 
 it('the signal of a run allows a listener for every host', async () => {
   const { signal } = new AbortController();
-  // Node 20 has this limit by default. This shows that the assertions below can fail.
+  // This limit shows that the assertions below can fail.
   setMaxListeners(10, signal);
   expect(await warningsOf(() => listenTo(signal))).toEqual(['MaxListenersExceededWarning']);
   expect(await warningsOf(() => listenTo(disableMaxListenersWarning(new AbortController().signal)))).toEqual([]);

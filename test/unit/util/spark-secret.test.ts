@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { generatedSecret } from '../../../src/apply/new-secret.js';
 import { maskSparkSecrets, SparkSecretMasker } from '../../../src/util/spark-secret.js';
@@ -32,9 +32,9 @@ describe('maskSparkSecrets', () => {
 });
 
 describe('SparkSecretMasker', () => {
-  it('masks a stream wherever its chunks end, and keeps all other bytes', () => {
+  it('masks a stream wherever its chunks end, and keeps all other bytes', async () => {
     const lines = fc.array(fc.constantFrom(...MASKED, ['\xff\xe9 v2', '\xff\xe9 v2'], ['x'.repeat(300), 'x'.repeat(300)]));
-    fc.assert(
+    await fc.assert(
       fc.property(lines, fc.constantFrom('\n', ' ', ','), fc.array(fc.nat(40), { size: 'large' }), (chosen, separator, lengths) => {
         const bytes = Buffer.from(chosen.map(([text]) => text).join(separator), 'latin1');
         let at = 0;

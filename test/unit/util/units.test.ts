@@ -1,5 +1,5 @@
 // Durations, sizes and rates: each flag and key still reads what release 0.5.0 accepted there, with the same value.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseReassignmentPace } from '../../../src/cli/reassignment-flags.js';
 import { AppError } from '../../../src/errors/app-error.js';
@@ -86,9 +86,9 @@ describe('a spelling that release 0.5.0 accepted', () => {
     ['--batch', size],
     ['--throttle', size],
     ['quota', size],
-  ])('keeps its meaning for %s', (place, texts) => {
+  ])('keeps its meaning for %s', async (place, texts) => {
     const accepted = texts.filter((text) => RELEASED[place](text) !== null);
-    fc.assert(
+    await fc.assert(
       fc.property(accepted, (text) => CURRENT[place](text) === RELEASED[place](text)),
       { seed: 1, numRuns: 400 },
     );

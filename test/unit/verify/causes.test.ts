@@ -1,5 +1,5 @@
 // One cause is one finding with one remedy and one alert, and it hides no unrelated problem.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Check, CheckReport } from '../../../src/model/check.js';
 import { asRootCause, check, crit, findingKey } from '../../../src/model/checks/check.js';
@@ -164,9 +164,9 @@ it('does not blame a quorum that has a warning but responds', () => {
   expect(rootsOf(problemsOf(unsupervised))).toContain('host.service n3/kafka');
 });
 
-it('lists each cause before its consequences, and alerts at the worst status, whatever is down', () => {
+it('lists each cause before its consequences, and alerts at the worst status, whatever is down', async () => {
   const fault = fc.tuple(fc.constantFrom(withoutBroker, withoutServer, withoutHost), fc.constantFrom(...HOSTS));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fault, { minLength: 1, maxLength: 6 }), fc.boolean(), (faults, isFull) => {
       const evidence = faults.reduce((answers, [inject, host]) => inject(answers, host), healthy(resolved));
       const problems = problemsOf(evidence, isFull ? [...allChecks, fullDisks] : allChecks);

@@ -1,5 +1,5 @@
 // The first line of verify, from the real checks on the evidence of each fault.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { AppError } from '../../../src/errors/app-error.js';
 import type { CheckReport } from '../../../src/model/check.js';
@@ -163,7 +163,7 @@ it('does not vouch for the clients without the checks of Kafka', () => {
   expect(impactOf(reports, { evidence: asEvidence(oneDown), resolved }).headline).toMatch(/^whether clients are affected was not checked/);
 });
 
-it('never says "not affected" without the metadata and the test writes, or while Kafka counts on a lost host', () => {
+it('never says "not affected" without the metadata and the test writes, or while Kafka counts on a lost host', async () => {
   const faults = [
     (answers: Answers): Answers => withCluster(answers, 'metadata', NO_ANSWER),
     (answers: Answers): Answers => withCluster(answers, 'probe', NO_ANSWER),
@@ -173,5 +173,5 @@ it('never says "not affected" without the metadata and the test writes, or while
     const { headline, isUrgent } = impactIn(some.reduce((answers, inject) => inject(answers), start));
     expect([headline, isUrgent]).toEqual([expect.not.stringMatching(/not affected|healthy/), true]);
   });
-  fc.assert(property, { seed: 1, numRuns: 40 });
+  await fc.assert(property, { seed: 1, numRuns: 40 });
 });

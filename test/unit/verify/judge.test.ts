@@ -1,5 +1,5 @@
 // The check engine: unreadable sources, failing checks, limits and scope.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { check as declared } from '../../../src/model/checks/check.js';
 import type { Check, Finding } from '../../../src/model/check.js';
@@ -85,8 +85,8 @@ const lose = (evidence: Answers, lost: Loss): Answers =>
   );
 
 describe('an unreadable source', () => {
-  it('never leaves a check that needs it all ok', () => {
-    fc.assert(
+  it('never leaves a check that needs it all ok', async () => {
+    await fc.assert(
       fc.property(losses, fc.constantFrom(...all), (lost, one) => {
         fc.pre(lost.some(({ source }) => one.needs.includes(SOURCES[source])));
         const reports = judge([one], { evidence: lose(healthy(resolved), lost), ms: {} }, resolved);
@@ -98,13 +98,13 @@ describe('an unreadable source', () => {
     );
   });
 
-  it('overrides a check that reports everything as ok', () => {
+  it('overrides a check that reports everything as ok', async () => {
     const alwaysOk = (source: keyof typeof SOURCES): Check =>
       check({
         needs: [SOURCES[source]],
         judge: () => ['n1', 'n2', 'n3', 'n1/kafka', 'n2/zookeeper', 'cluster', 't/0'].map((target) => finding(target, 'ok')),
       });
-    fc.assert(
+    await fc.assert(
       fc.property(losses, (lost) => {
         for (const { source, host } of lost) {
           const reports = judge([alwaysOk(source)], { evidence: lose(healthy(resolved), lost), ms: {} }, resolved);

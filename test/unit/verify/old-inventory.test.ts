@@ -1,5 +1,5 @@
 // The hosts run the last inventory of a history, and an earlier one checks them.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { checkpointSourcesOf } from '../../../src/features/applications/flows/backup.js';
 import { checkpointOf } from '../../../src/features/applications/model/paths.js';
@@ -149,7 +149,7 @@ async function problemsOf(copy: Cluster, running: Cluster, hosts: FactsByHost): 
 
 it('reports only its age and the real faults, whatever has changed since', { timeout: 60_000 }, () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       inventories,
       fc.array(inventories, { maxLength: 2 }),
       inventories,

@@ -1,5 +1,5 @@
 // Output of `verify` in the Prometheus text format.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatMetricFamilies } from '../../../src/views/exposition.js';
 import { formatFailedRunMetrics, prometheusText } from '../../../src/views/prometheus.js';
@@ -82,8 +82,8 @@ describe('Prometheus output', () => {
 const NUMBERS = fc.double({ noNaN: true, noDefaultInfinity: true }).map((one) => one + 0);
 
 describe('the text format', () => {
-  it('round-trips any label value', () => {
-    fc.assert(
+  it('round-trips any label value', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), NUMBERS, (text, value) => {
         const family = { name: 'a_b', type: 'gauge', help: text, samples: [{ labels: { one: text, two: 'x' }, value }] } as const;
         const [read] = parseExposition(formatMetricFamilies([family]));

@@ -1,6 +1,6 @@
 // The pure functions of the dashboard's browser scripts.
 import { describe, expect, it } from 'vitest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createMergePatch } from '../../../src/views/web/dashboard.js';
 import { hashOf, languageOf, parseHash, searchWith } from '../../../web/address.js';
 import { Format } from '../../../web/format.js';
@@ -17,8 +17,8 @@ describe('a merge patch', () => {
   }));
   const viaJson = (of: unknown): unknown => JSON.parse(JSON.stringify(of));
 
-  it('turns the old value into the new one, for any keys', () => {
-    fc.assert(
+  it('turns the old value into the new one, for any keys', async () => {
+    await fc.assert(
       fc.property(value, value, (before, after) => {
         const patch = createMergePatch(before, after);
         expect(viaJson(patch === null ? before : applyMergePatch(viaJson(before), viaJson(patch)))).toEqual(viaJson(after));
@@ -104,8 +104,8 @@ describe('chart labels', () => {
     expect(spreadLabels([99, 98], 15, 0, 100)).toEqual([100, 85]);
   });
 
-  it('never overlap', () => {
-    fc.assert(
+  it('never overlap', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 200 }), { minLength: 1, maxLength: 6 }), (positions) => {
         const sorted = spreadLabels(positions, 15, 0, 200).toSorted((a, b) => a - b);
         for (const [i, at] of sorted.entries()) expect(at - (sorted[i - 1] ?? -15)).toBeGreaterThanOrEqual(15);

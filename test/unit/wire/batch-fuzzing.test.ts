@@ -1,6 +1,6 @@
 // Fuzz tests for record batches and message sets in every codec. Most corrupted input gets a valid CRC, or the parsers would stop there.
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { containsText, storedPartOf } from '../../../src/flows/topics/tail/read-records.js';
 import { MalformedDataError } from '../../../src/wire/bytes.js';
@@ -33,9 +33,9 @@ const CODECS: readonly (readonly [string, number, (bytes: Buffer) => Buffer])[] 
 
 const field = fc.option(fc.string({ maxLength: 10 }).map((text) => Buffer.from(text.repeat(3))));
 const record = fc.record({ key: field, value: field, headers: fc.array(fc.record({ key: fc.string(), value: field }), { maxLength: 2 }) });
-const SAMPLES = fc
-  .sample(fc.array(record, { minLength: 1, maxLength: 4 }), { seed: FUZZ_SEED, numRuns: 12 })
-  .map((records) => records.map((one, i) => ({ ...one, offset: 5 + i, time: 1_700_000_000_000 + i })));
+const SAMPLES = (await fc.sample(fc.array(record, { minLength: 1, maxLength: 4 }), { seed: FUZZ_SEED, numRuns: 12 })).map((records) =>
+  records.map((one, i) => ({ ...one, offset: 5 + i, time: 1_700_000_000_000 + i })),
+);
 const BATCHES = SAMPLES.map((records) => buildBatch(records.map((one) => ({ ...one, content: encodeContent(one) }))));
 
 /** Corrects the length and the CRC. */
@@ -95,22 +95,22 @@ describe.each(CODECS)('record batches with %s', (_name, codec, compress) => {
     expect(decodeRecordBatches(Buffer.concat(batches), [], Buffer.from('in no record')).records).toEqual([]);
   });
 
-  it('yield records or a clear error if the batch is corrupted', () => {
-    fuzzBinaryParser(fc.oneof(corrupted([Buffer.concat(batches.slice(0, 3))]), corrupted(batches).map(sealed)), readBatches);
+  it('yield records or a clear error if the batch is corrupted', async () => {
+    await fuzzBinaryParser(fc.oneof(corrupted([Buffer.concat(batches.slice(0, 3))]), corrupted(batches).map(sealed)), readBatches);
   });
 
-  it('yield records or a clear error if the records were corrupted before compression', () => {
+  it('yield records or a clear error if the records were corrupted before compression', async () => {
     const damaged = BATCHES.map((batch) => corrupted([payloadOf(batch)]).map((payload) => withPayload(batch, codec, compress(payload))));
-    fuzzBinaryParser(fc.oneof(...damaged), readBatches, 200);
+    await fuzzBinaryParser(fc.oneof(...damaged), readBatches, 200);
   });
 });
 
 it.each(CODECS.filter(([, codec]) => codec >= 1 && codec <= 3))(
   'a corrupted message set with %s yields messages or a clear error',
-  (_name, codec, compress) => {
+  async (_name, codec, compress) => {
     const sets = SAMPLES.map(messageSet);
     const values = fc.oneof(corrupted(sets).map(compress), corrupted(sets.map(compress)));
-    fuzzBinaryParser(values, (value) => {
+    await fuzzBinaryParser(values, (value) => {
       const bytes = messageBytes({ offset: 9, key: null, value }, codec);
       try {
         expect(countValues(readMessageSet(bytes).messages.map(toMessage))).toBeLessThan(8 * bytes.length + 50);

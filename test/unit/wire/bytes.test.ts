@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ByteReader, ByteWriter, MalformedDataError } from '../../../src/wire/bytes.js';
 
@@ -17,8 +17,8 @@ function write(writer: ByteWriter, { kind, value }: Field): void {
   (writer[kind] as (given: unknown) => unknown).call(writer, value);
 }
 
-test('every field is read back as it was written', () => {
-  fc.assert(
+test('every field is read back as it was written', async () => {
+  await fc.assert(
     fc.property(fc.array(field), (fields) => {
       const bytes = new ByteWriter().list(fields, write).toBuffer();
       const kinds = fields.map(({ kind }) => kind);
@@ -29,8 +29,8 @@ test('every field is read back as it was written', () => {
   );
 });
 
-test('the pieces of a frame are the frame', () => {
-  fc.assert(
+test('the pieces of a frame are the frame', async () => {
+  await fc.assert(
     fc.property(fc.array(field), fc.nat(200_000), (fields, size) => {
       const writer = new ByteWriter().list(fields, write).bytes32(Buffer.alloc(size, 7));
       expect(Buffer.concat(writer.toFramePieces()).equals(writer.toFrame())).toBe(true);
@@ -49,8 +49,8 @@ test('an array length beyond the remaining bytes is rejected before allocation',
   );
 });
 
-test('arbitrary bytes give a value or a MalformedDataError', () => {
-  fc.assert(
+test('arbitrary bytes give a value or a MalformedDataError', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array(), (bytes) => {
       try {
         new ByteReader(Buffer.from(bytes)).list((r) => [r.i16(), r.string16(), r.bytes32()]);

@@ -1,7 +1,7 @@
 // Compares the checksums with those of kafkajs and zlib.
 import Module, { createRequire } from 'node:module';
 import { crc32 } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { crc32c, messageCrc, viewOf } from '../../../src/wire/crc.js';
 import { fuzzBinaryParser } from '../../support/fuzz/fuzz-bytes.js';
@@ -13,9 +13,9 @@ const inputs = fc
   .tuple(fc.uint8Array({ minLength: 1, maxLength: 99 }), fc.nat({ max: 7 }), fc.oneof(fc.nat({ max: 40 }), fc.nat({ max: 2000 })))
   .map(([pattern, start, length]) => Buffer.alloc(start + length, pattern).subarray(start));
 
-it('computes CRC-32C', () => {
+it('computes CRC-32C', async () => {
   expect(crc32c(Buffer.from('123456789'))).toBe(0xe3069283);
-  fuzzBinaryParser(inputs, (bytes) => expect(crc32c(bytes)).toBe(kafkajsCrc32c(bytes) >>> 0));
+  await fuzzBinaryParser(inputs, (bytes) => expect(crc32c(bytes)).toBe(kafkajsCrc32c(bytes) >>> 0));
 });
 
 it('computes CRC-32C without the optional addon', async () => {
@@ -29,6 +29,6 @@ it('computes CRC-32C without the optional addon', async () => {
   expect(require).toHaveBeenCalledExactlyOnceWith('@node-rs/crc32');
 });
 
-it('computes CRC-32', () => {
-  fuzzBinaryParser(inputs, (bytes) => expect(messageCrc(viewOf(bytes), 0, bytes.length)).toBe(crc32(bytes) | 0));
+it('computes CRC-32', async () => {
+  await fuzzBinaryParser(inputs, (bytes) => expect(messageCrc(viewOf(bytes), 0, bytes.length)).toBe(crc32(bytes) | 0));
 });

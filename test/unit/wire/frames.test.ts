@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { MalformedDataError } from '../../../src/wire/bytes.js';
 import { FrameDecoder, encodeFrame } from '../../../src/wire/frames.js';
 
 const bodies = fc.array(fc.uint8Array({ maxLength: 40 }).map((bytes) => Buffer.from(bytes)));
 
-test('frames are reassembled for any chunk boundaries', () => {
-  fc.assert(
+test('frames are reassembled for any chunk boundaries', async () => {
+  await fc.assert(
     fc.property(bodies, fc.array(fc.nat({ max: 12 })), (expected, sizes) => {
       const decoder = new FrameDecoder(40);
       let rest = Buffer.concat(expected.map(encodeFrame));

@@ -16,9 +16,10 @@ let server: FakeServer | undefined;
 let sent = 0;
 afterEach(() => server?.stop());
 
-async function peer(onConnection: (socket: Socket) => void): Promise<FakeServer> {
+/** It waits for the request, because Node's HTTP client drops a server that speaks first. */
+async function peer(respond: (socket: Socket) => void): Promise<FakeServer> {
   sent = 0;
-  return (server = await startFakeServer(onConnection));
+  return (server = await startFakeServer((socket) => socket.once('data', () => respond(socket))));
 }
 
 /** Writes endlessly, as fast as the socket accepts. */
@@ -92,7 +93,7 @@ describe('an HTTP response', () => {
     ['HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n{"a": 1}\n', { a: 1 }],
     ['HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n3\r\n[1]\r\n0\r\n\r\n', [1]],
   ])('is parsed: %j', async (answer, value) => {
-    expect(await REQUESTS.page(await peer((socket) => void socket.once('data', () => socket.end(answer))))).toEqual(value);
+    expect(await REQUESTS.page(await peer((socket) => void socket.end(answer)))).toEqual(value);
   });
 
   it.each([
@@ -101,6 +102,6 @@ describe('an HTTP response', () => {
     ['HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\n{"a"', /aborted/],
     ['SSH-2.0-OpenSSH_9\r\n', /Parse Error/],
   ])('is rejected: %j', async (answer, why) => {
-    await expect(REQUESTS.page(await peer((socket) => void socket.once('data', () => socket.end(answer))))).rejects.toThrow(why);
+    await expect(REQUESTS.page(await peer((socket) => void socket.end(answer)))).rejects.toThrow(why);
   });
 });

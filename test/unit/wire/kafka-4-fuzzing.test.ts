@@ -1,6 +1,6 @@
 // Fuzz tests for Kafka 4 responses, generated from Kafka's schemas for every API and version, and for their frames.
 // @module-tag mvn
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ByteReader, ByteWriter, MalformedDataError } from '../../../src/wire/bytes.js';
 import { encodeFrame, FrameDecoder } from '../../../src/wire/frames.js';
@@ -52,12 +52,12 @@ function responses(schema: ProtocolMessageSchema, version: number): fc.Arbitrary
 }
 
 describe('every version of a response round-trips, and yields a value or one clear error when corrupted:', () => {
-  it.each(KAFKA_API_NAMES)('%s', (name) => {
+  it.each(KAFKA_API_NAMES)('%s', async (name) => {
     const schema = protocolSchemaOf(name, 'Response');
     const { from, to } = parseVersionRange(schema.validVersions);
     for (let version = from; version <= to; version++) {
       const codec = messageCodecOf(schema, version);
-      const encoded = fc.sample(responses(schema, version), { seed: FUZZ_SEED, numRuns: 4 * RUN_FACTOR }).map((response) => {
+      const encoded = (await fc.sample(responses(schema, version), { seed: FUZZ_SEED, numRuns: 4 * RUN_FACTOR })).map((response) => {
         const writer = new ByteWriter();
         codec.write(writer, response);
         const reader = new ByteReader(writer.toBuffer());
@@ -72,12 +72,12 @@ describe('every version of a response round-trips, and yields a value or one cle
           if (!(error instanceof MalformedDataError)) throw error;
         }
       };
-      fuzzBinaryParser(corrupted(encoded), read, 100);
+      await fuzzBinaryParser(corrupted(encoded), read, 100);
     }
   });
 });
 
-it('a corrupted stream yields the same frames or the same error however it is split into chunks', () => {
+it('a corrupted stream yields the same frames or the same error however it is split into chunks', async () => {
   const LIMIT = 1000;
   const decode = (chunks: readonly Buffer[]): readonly Buffer[] | string => {
     const decoder = new FrameDecoder(LIMIT);
@@ -90,10 +90,10 @@ it('a corrupted stream yields the same frames or the same error however it is sp
       throw error;
     }
   };
-  const streams = fc
-    .sample(fc.array(bytes(0, 40), { minLength: 1, maxLength: 4 }), { seed: FUZZ_SEED, numRuns: 20 })
-    .map((bodies) => Buffer.concat(bodies.map(encodeFrame)));
-  fuzzBinaryParser(fc.tuple(corrupted(streams), fc.array(fc.nat(100))), ([stream, cuts]) => {
+  const streams = (await fc.sample(fc.array(bytes(0, 40), { minLength: 1, maxLength: 4 }), { seed: FUZZ_SEED, numRuns: 20 })).map(
+    (bodies) => Buffer.concat(bodies.map(encodeFrame)),
+  );
+  await fuzzBinaryParser(fc.tuple(corrupted(streams), fc.array(fc.nat(100))), ([stream, cuts]) => {
     const starts = [0, ...cuts.toSorted((a, b) => a - b)];
     expect(decode(starts.map((start, i) => stream.subarray(start, starts[i + 1])))).toEqual(decode([stream]));
   });

@@ -1,5 +1,5 @@
 // LZ4 sequences with every kind of overlap, against a decoder that copies one byte at a time.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decompressLz4 } from '../../../src/wire/compression/lz4.js';
 import { sized } from '../../support/clients/compressors.js';
@@ -13,7 +13,7 @@ const sequence = fc.record({
   extra: fc.oneof(fc.nat({ max: 20 }), fc.nat({ max: 600 })),
 });
 
-it('decodes matches within and across blocks, and keeps earlier results', () => {
+it('decodes matches within and across blocks, and keeps earlier results', async () => {
   let previous: readonly [Buffer, Buffer] = [Buffer.alloc(0), Buffer.alloc(0)];
   const property = fc.property(fc.array(fc.array(sequence), { maxLength: 3 }), (blocks) => {
     const expected = [7];
@@ -31,7 +31,7 @@ it('decodes matches within and across blocks, and keeps earlier results', () => 
     expect([result.equals(Buffer.from(expected)), previous[0].equals(previous[1])]).toEqual([true, true]);
     previous = [result, Buffer.from(expected)];
   });
-  fc.assert(property, { seed: 821, numRuns: 300 });
+  await fc.assert(property, { seed: 821, numRuns: 300 });
 });
 
 it('rejects a match that reaches before the output', () => {

@@ -1,6 +1,6 @@
 // Fuzz tests for the wire parsers, with random bytes and corrupted real responses. Each parser must terminate, keep its result proportional
 // to the input, and return a value or one clear error.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ByteReader, ByteWriter, MalformedDataError } from '../../../src/wire/bytes.js';
 import { readMessageSet, toMessage } from '../../../src/wire/kafka-0.8/messages/message-set.js';
@@ -39,8 +39,8 @@ import { corrupted, countValues, fuzzBinaryParser } from '../../support/fuzz/fuz
 import { messageBytes } from '../../support/fakes/message-set.js';
 import { responseOf, bytesOf } from './fixture.js';
 
-function fuzz(parse: (bytes: Buffer) => unknown, responses: readonly Buffer[], isClear: (error: unknown) => boolean): void {
-  fuzzBinaryParser(corrupted(responses), (bytes) => {
+async function fuzz(parse: (bytes: Buffer) => unknown, responses: readonly Buffer[], isClear: (error: unknown) => boolean): Promise<void> {
+  await fuzzBinaryParser(corrupted(responses), (bytes) => {
     let value: unknown = null;
     try {
       value = parse(bytes);
@@ -78,12 +78,12 @@ describe('broker responses', () => {
     ['OffsetCommit', read(offsetCommitRequest('g', [], 0)), [commitResponse]],
     ['Produce', read(produceRequest('t', 0, Buffer.alloc(0), 1000)), [appended]],
     ['Fetch', read(fetchRequest('t', 0, 0, 4096, readMessageSet)), [fetched]],
-  ] as const)('%s', (_name, parse, responses) => {
-    fuzz(parse, responses, isMalformed);
+  ] as const)('%s', async (_name, parse, responses) => {
+    await fuzz(parse, responses, isMalformed);
   });
 
-  it('a message with an invalid size is rejected instead of causing an endless loop', () => {
-    fuzzBinaryParser(fc.constantFrom(-12, -1, 0, 13), (length) => {
+  it('a message with an invalid size is rejected instead of causing an endless loop', async () => {
+    await fuzzBinaryParser(fc.constantFrom(-12, -1, 0, 13), (length) => {
       const set = new ByteWriter().i64(0n).i32(length).raw(Buffer.alloc(20)).toBuffer();
       const body = new ByteWriter().list(['t'], (w, name) => w.string16(name).list([0], (p, id) => p.i32(id).i16(0).i64(0n).bytes32(set)));
       expect(() => read(fetchRequest('t', 0, 0, 4096, readMessageSet))(body.toBuffer())).toThrow(`invalid message size ${length} at`);
@@ -123,16 +123,16 @@ describe('ZooKeeper responses', () => {
     ['setData', reply(setZNodeDataRequest('/x', Buffer.alloc(0), 0)), of('set-data')],
     ['getChildren', reply(getZNodeChildrenRequest('/x')), of('get-children')],
     ['multi', reply(zookeeperMultiRequest(changes)), [Buffer.from(`${'00'.repeat(16)}${refused}ffffffff01ffffffff`, 'hex')]],
-  ] as const)('%s', (_name, parse, responses) => {
-    fuzz(parse, responses, isMalformed);
+  ] as const)('%s', async (_name, parse, responses) => {
+    await fuzz(parse, responses, isMalformed);
   });
 
-  it('frames, byte by byte', () => {
+  it('frames, byte by byte', async () => {
     const cut = (bytes: Buffer): unknown => {
       const decoder = new FrameDecoder(1000);
       return [...bytes].flatMap((byte) => decoder.push(Buffer.of(byte)));
     };
-    fuzz(cut, [Buffer.concat(of('connected', 'exists', 'create').map(encodeFrame))], isMalformed);
+    await fuzz(cut, [Buffer.concat(of('connected', 'exists', 'create').map(encodeFrame))], isMalformed);
   });
 
   it.each([
@@ -140,9 +140,9 @@ describe('ZooKeeper responses', () => {
     ['mntr', parseMntr],
     ['conf', parseZooKeeperConf],
     ['isro', parseFourLetterWordError],
-  ] as const)('the %s parser never throws', (word, parse) => {
+  ] as const)('the %s parser never throws', async (word, parse) => {
     const responses = ['leader', 'follower', 'standalone', 'not-serving'].map((state) => Buffer.from(responseOf(state, word)));
-    fuzz(
+    await fuzz(
       (bytes) => parse(bytes.toString('utf8')),
       responses,
       () => false,
@@ -164,12 +164,12 @@ describe("Kafka's znodes", () => {
     ['the controller', parseControllerZnode, '{"version":1,"brokerid":2,"timestamp":"1795383300000"}'],
     ['partitions', parsePartitionList, '{"version":1,"partitions":[{"topic":"a.b","partition":3,"replicas":[1,2]}]}'],
     ['targets', parseReassignmentTargets, '{"version":1,"partitions":[{"topic":"a.b","partition":3,"replicas":[1,2]}]}'],
-  ] as const)('%s', (_name, parse, json) => {
-    fuzz((bytes) => parse(bytes.toString('utf8')), [Buffer.from(json)], isClear);
+  ] as const)('%s', async (_name, parse, json) => {
+    await fuzz((bytes) => parse(bytes.toString('utf8')), [Buffer.from(json)], isClear);
     const fields = Object.keys(JSON.parse(json) as object);
     // The expected fields with arbitrary JSON values.
     const arbitraryFields = fc.record(Object.fromEntries(fields.map((field) => [field, fc.jsonValue()])), { requiredKeys: [] });
-    fuzzBinaryParser(fc.oneof(arbitraryFields, fc.jsonValue()), (value) => {
+    await fuzzBinaryParser(fc.oneof(arbitraryFields, fc.jsonValue()), (value) => {
       try {
         parse(JSON.stringify(value));
       } catch (error) {

@@ -1,5 +1,5 @@
 // Record batches, compared with the independent implementation in kafkajs.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createRequire } from 'node:module';
 import { describe, expect, it } from 'vitest';
 import { encodeRecordBatch } from '../../../src/wire/kafka-4/batch-builder.js';
@@ -53,9 +53,9 @@ const valuesIn = ({ records }: ReturnType<typeof decodeRecordBatches>): readonly
   records.map(({ value }) => value?.toString() ?? '');
 
 describe('record batches', () => {
-  it('round-trip any records', () => {
+  it('round-trip any records', async () => {
     const bytes = fc.option(fc.uint8Array({ maxLength: 50 }).map((array) => Buffer.from(array)));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.record({ key: bytes, value: bytes }), { minLength: 1, maxLength: 20 }), (records) => {
         const read = decodeRecordBatches(encodeRecordBatch(records, TIME));
         expect(read).toEqual({

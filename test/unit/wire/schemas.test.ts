@@ -1,6 +1,6 @@
 // The decoders of topics tail. cluster/topics-tail-schemas has the records of Confluent's serializers.
 import avro from 'avsc';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import protobuf from 'protobufjs';
 import { describe, expect, it } from 'vitest';
 import { parseInputLine } from '../../../src/flows/topics/produce/input.js';
@@ -30,7 +30,7 @@ const schemaOf = (text: string, references: readonly string[] = []) => ({
 describe('Avro', () => {
   const decode = avroDecoder(schemaOf(NODE));
 
-  it("reads what avsc's own encoder writes", () => {
+  it("reads what avsc's own encoder writes", async () => {
     const type = avro.Type.forSchema(NODE_SCHEMA);
     const numbers = fc.dictionary(fc.stringMatching(/^[a-z"]{0,3}$/), fc.array(fc.integer()));
     const node = fc.record({
@@ -39,7 +39,7 @@ describe('Avro', () => {
       nulls: fc.constant([null]),
       next: fc.constant(null),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(node, node, (outer, next) => {
         expect(JSON.parse(decode(type.toBuffer({ ...outer, next })))).toEqual({ ...outer, next });
       }),
@@ -47,8 +47,8 @@ describe('Avro', () => {
     );
   });
 
-  it('gives JSON or an error for any bytes', () => {
-    fc.assert(
+  it('gives JSON or an error for any bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 12 }), (bytes) => {
         const read = (): string => {
           try {

@@ -1,14 +1,12 @@
 // Zstandard frames, as the reference implementation writes them.
-import { beforeAll, describe, expect, it } from 'vitest';
-import { decompressZstd, loadWasmDecoder } from '../../../src/wire/compression/zstd.js';
+import { describe, expect, it } from 'vitest';
+import { decompressZstd } from '../../../src/wire/compression/zstd.js';
 
 const TEXT = 'record 1\n'.repeat(40_000);
 /** TEXT piped through `zstd --no-check`: several blocks and no content size, like the frames of Kafka's Java client. */
 const FRAME = Buffer.from('KLUv/QBYjAAASHJlY29yZCAxCgEA9P/MyxFMAAAIZAEA/P85EAJNAAAIZQEAPH45EAI=', 'base64');
 
-describe.each(['at first', 'with the WebAssembly decoder'])('%s', (when) => {
-  if (when !== 'at first') beforeAll(loadWasmDecoder);
-
+describe('decompressZstd', () => {
   it('decompresses concatenated frames', () => {
     expect(decompressZstd(Buffer.concat([FRAME, FRAME]), 1 << 20).toString()).toBe(TEXT + TEXT);
   });

@@ -32,9 +32,9 @@ function fromPkcs8(text: string, encrypted: boolean, passphrase: string | undefi
     const key = createPrivateKey({ key: text, format: 'pem', ...(encrypted && { passphrase }) });
     switch (key.asymmetricKeyType) {
       case 'rsa':
-        return { kind: 'text', text: key.export({ type: 'pkcs1', format: 'pem' }).toString() };
+        return { kind: 'text', text: key.export({ type: 'pkcs1', format: 'pem' }) };
       case 'ec':
-        return { kind: 'text', text: key.export({ type: 'sec1', format: 'pem' }).toString() };
+        return { kind: 'text', text: key.export({ type: 'sec1', format: 'pem' }) };
       case 'ed25519':
         return { kind: 'text', text: ed25519AsOpenSsh(key) };
       default:

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { list } from 'tar';
+import { listSync } from 'tar';
 import { onTestFinished } from 'vitest';
 import { programSoftware } from '../../../../src/features/applications/live/software/sources.js';
 import type { Program } from '../../../../src/features/applications/model/settings.js';
@@ -77,7 +77,7 @@ export class Project {
 /** The files of the archive, relative to its top-level directory. */
 export function filesIn({ archive, directory }: Bundle): readonly string[] {
   const paths: string[] = [];
-  list({ file: archive, sync: true, onReadEntry: ({ path }) => paths.push(path) });
+  listSync({ file: archive, onEntry: ({ path }) => paths.push(path) });
   return paths.filter((path) => !path.endsWith('/')).map((path) => path.replace(`${directory}/`, ''));
 }
 

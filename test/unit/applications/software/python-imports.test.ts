@@ -1,5 +1,5 @@
 // The static scan of Python import statements.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { importsIn } from '../../../../src/features/applications/live/software/python-imports.js';
 import { fuzzTextParser } from '../../../support/fuzz/fuzz-text.js';
@@ -21,7 +21,7 @@ it.each([
   expect(namesIn(source)).toEqual(expected);
 });
 
-it('finds exactly the imports of generated programs, whatever their strings and comments contain', () => {
+it('finds exactly the imports of generated programs, whatever their strings and comments contain', async () => {
   const dotted = fc.array(fc.stringMatching(/^m[a-z0-9_]{0,5}$/), { minLength: 1, maxLength: 3 }).map((parts) => parts.join('.'));
   const text = (...pieces: readonly string[]): fc.Arbitrary<string> =>
     fc.array(fc.constantFrom('import no', ' ', '#', ';', ':', '(', ']', '\\\\', ...pieces)).map((parts) => parts.join(''));
@@ -44,7 +44,7 @@ it('finds exactly the imports of generated programs, whatever their strings and 
     const source = lines.map(([start, { code }]) => `${start}${code}\n`).join('');
     expect(namesIn(source.replaceAll('\n', end))).toEqual(lines.flatMap(([, { names }]) => names));
   });
-  fc.assert(property, { seed: 20_150_311, numRuns: 500 });
+  await fc.assert(property, { seed: 20_150_311, numRuns: 500 });
 });
 
 it('accepts any text', () => fuzzTextParser(['import a.b as c\nfrom . import (d, e)\nx = """f"""\n'], importsIn));

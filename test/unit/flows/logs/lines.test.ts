@@ -1,5 +1,5 @@
 // Splitting a log stream into lines.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TRUNCATION_SUFFIX, LogLineSplitter, MAX_LOG_LINE_LENGTH } from '../../../../src/flows/logs/lines.js';
 import { cpuTimer } from '../../../support/runner/cpu-time.js';
@@ -13,8 +13,8 @@ function linesOf(chunks: readonly Uint8Array[]): string[] {
 }
 
 describe('log lines', () => {
-  it('do not depend on chunk boundaries', () => {
-    fc.assert(
+  it('do not depend on chunk boundaries', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom('a', '\n', 'é', '页', '\r') }), fc.array(fc.nat(20)), (text, cuts) => {
         const bytes = Buffer.from(text);
         let at = 0;

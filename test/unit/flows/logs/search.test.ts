@@ -2,7 +2,7 @@
 // @module-tag linux
 import { mkdirSync, renameSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { logs, type LogsOptions } from '../../../../src/flows/logs.js';
 import { readUtcOffsetMs, searchLog } from '../../../../src/flows/logs/search.js';
@@ -27,7 +27,7 @@ function write(path: string, ...lines: readonly string[]): void {
   writeFileSync(path, lines.map((line) => `${line}\n`).join(''));
 }
 
-it('matches exactly the lines from a second on, in local time and in UTC', () => {
+it('matches exactly the lines from a second on, in local time and in UTC', async () => {
   const distance = fc.oneof(...[3e3, 1e6, 1e9, 1e11].map((max) => fc.integer({ min: -max, max })));
   const property = fc.property(fc.integer({ min: 1e9, max: 4e9 }), distance, fc.integer({ min: -48, max: 56 }), (seconds, ms, quarters) => {
     const [time, offsetMs] = [seconds * 1000 + ms, quarters * 900_000];
@@ -36,7 +36,7 @@ it('matches exactly the lines from a second on, in local time and in UTC', () =>
       expect(timeOfLine(`${line} text`, offsetMs)).toBe(time);
     }
   });
-  fc.assert(property, { seed: 821, numRuns: 1000 });
+  await fc.assert(property, { seed: 821, numRuns: 1000 });
 });
 
 describe.each(SHELLS)('with %s', { timeout: 60_000 }, (shell) => {

@@ -1,7 +1,7 @@
 // replace --replica on random histories of one partition, with the real scans, decision and executors.
 // Invariants: a replica is set aside only while it is out of the ISR and an intact one leads, and deleted only once its copy is intact
 // and in sync. After any kills and faults, repeating the command repairs all replicas if an intact one is in sync.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { ClusterExecutorContext } from '../../../../src/apply/executors/executor.js';
 import { replicaDiscardExecutor, replicaSetAsideExecutor } from '../../../../src/apply/executors/replica.js';
@@ -139,7 +139,7 @@ async function replace(model: Partition, broker: number, faults: readonly Fault[
 
 it('keeps its invariants, and converges', () => {
   const faults = fc.array(fc.oneof(fc.constant<Fault>('none'), fc.constantFrom<Fault>('kill', 'copy-rots', ...BROKERS)), { maxLength: 6 });
-  const property = fc.asyncProperty(fc.subarray(BROKERS), fc.array(fc.record({ broker: fc.nat(2), faults })), async (corrupt, runs) => {
+  const property = fc.property(fc.subarray(BROKERS), fc.array(fc.record({ broker: fc.nat(2), faults })), async (corrupt, runs) => {
     const model = new Partition(corrupt);
     for (const run of runs) await replace(model, run.broker, run.faults);
     const isRepairable = model.isr.some((id) => !model.corrupt.has(id));

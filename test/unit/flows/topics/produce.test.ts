@@ -3,7 +3,7 @@ import { readFile, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { Retrier } from '../../../../src/run/transfer.js';
 import { produceError } from '../../../../src/flows/topics/produce/failure.js';
@@ -65,7 +65,7 @@ const histories = (faults: readonly Fault[], reportsDuplicates: fc.Arbitrary<boo
 describe('topics produce', () => {
   it('gets past leader changes and lost responses', () =>
     fc.assert(
-      fc.asyncProperty(histories(TRANSIENT_FAULTS, fc.boolean()), async ({ count, chunk, ...options }) => {
+      fc.property(histories(TRANSIENT_FAULTS, fc.boolean()), async ({ count, chunk, ...options }) => {
         const log = new FaultyLog({ ...HEALTHY, ...options });
         expect(await produce(log, chunksOf(keyed(count), chunk))).toMatchObject({ failures: [], acknowledged: count });
         expect(log.values()).toEqual(byPartition(numbersTo(count)));
@@ -75,7 +75,7 @@ describe('topics produce', () => {
 
   it('succeeds only if the log equals the input, and otherwise reports a loss or can be resumed', () =>
     fc.assert(
-      fc.asyncProperty(
+      fc.property(
         histories([...TRANSIENT_FAULTS, ...TRANSIENT_FAULTS, ...SEVERE_FAULTS], fc.constant(false)),
         fc.nat(60),
         fc.boolean(),

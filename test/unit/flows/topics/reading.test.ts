@@ -1,5 +1,5 @@
 // Reading forwards or backwards never skips or repeats a record, for any offset gaps and fetch size.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { noRecordsMessage } from '../../../../src/flows/topics/tail/notes.js';
 import {
@@ -37,7 +37,7 @@ const logs = fc.record({
 
 it('reads forwards up to the given end offset', () =>
   fc.assert(
-    fc.asyncProperty(logs, fc.nat({ max: 60 }), fc.nat({ max: 70 }), async ({ offsets, atOnce }, from, to) => {
+    fc.property(logs, fc.nat({ max: 60 }), fc.nat({ max: 70 }), async ({ offsets, atOnce }, from, to) => {
       const offsetsRead: number[] = [];
       await readOffsetRange(
         readerOf(offsets, 61, atOnce),
@@ -53,7 +53,7 @@ it('reads forwards up to the given end offset', () =>
 
 it('searches backwards for the newest matching records', () =>
   fc.assert(
-    fc.asyncProperty(logs, async ({ offsets, gap, atOnce, count, size }) => {
+    fc.property(logs, async ({ offsets, gap, atOnce, count, size }) => {
       const end = (offsets.at(-1) ?? -1) + 1 + gap;
       const log: PartitionSearchState = { partition: PARTITION, first: 0, end, from: end, found: [] };
       const isEven = (offset: number): boolean => offset % 2 === 0;
@@ -70,7 +70,7 @@ it('searches backwards for the newest matching records', () =>
 
 it('reads the last records despite gaps from transaction markers and compaction', () =>
   fc.assert(
-    fc.asyncProperty(logs, async ({ offsets, gap, atOnce, count }) => {
+    fc.property(logs, async ({ offsets, gap, atOnce, count }) => {
       const end = (offsets.at(-1) ?? -1) + 1 + gap;
       const search = { count, matches: () => true, lineOf: () => '' };
       const found = await readLastRecords(readerOf(offsets, end, atOnce), { partition: PARTITION, first: 0, end }, search);

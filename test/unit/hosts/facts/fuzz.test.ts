@@ -1,6 +1,6 @@
 // Fuzzes the parsers of host output.
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, it } from 'vitest';
 import { parseHostDiagOutput } from '../../../../src/flows/diag/collect-host.js';
 import { parseFacts } from '../../../../src/hosts/facts/parse.js';

@@ -1,10 +1,10 @@
 // Separating the output of a login profile from that of the script.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ShellStartupOutputFilter } from '../../../../src/hosts/session/execution.js';
 
-it('finds the marker across any chunk boundaries, and passes on exactly the bytes after it', () => {
-  fc.assert(
+it('finds the marker across any chunk boundaries, and passes on exactly the bytes after it', async () => {
+  await fc.assert(
     fc.property(fc.string(), fc.uint8Array(), fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1 }), (noise, output, sizes) => {
       fc.pre(!`${noise}mark\n`.slice(0, -5).includes('mark\n'));
       const all = Buffer.concat([Buffer.from(`${noise}mark\n`), output]);

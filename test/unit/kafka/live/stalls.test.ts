@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { summarizeGroup } from '../../../../src/flows/groups/summary.js';
 import { kafkaLag } from '../../../../src/kafka/checks/lag.js';
@@ -134,7 +134,7 @@ it('reads neither a log nor the samples for a group that keeps up', async () => 
 
 it('reports a stall exactly if the record, the consumer and the offset are all three minutes old', async () => {
   const age = fc.integer({ min: 1, max: 900 });
-  const property = fc.asyncProperty(age, age, age, fc.array(age), async (record, member, offset, commits) => {
+  const property = fc.property(age, age, age, fc.array(age), async (record, member, offset, commits) => {
     const events = [generation(member, 'c'), commit(offset, 1), ...commits.map((at) => commit(at, at > offset ? 0 : 1))];
     expect(await outcomeOf({ ...stuck, logs: [[1950, record]], events })).toBe(Math.min(record, member, offset) >= 180 ? 'consumer' : 'ok');
   });
@@ -168,11 +168,11 @@ describe('from run to run', () => {
   });
 });
 
-it('parses any record of __consumer_offsets without throwing', () => {
+it('parses any record of __consumer_offsets without throwing', async () => {
   const valid = generation(0, 'c').value ?? Buffer.alloc(0);
   const property = fc.property(fc.constantFrom(0, 1, 2, 5, 19, 99), fc.nat(valid.length), fc.uint8Array(), (type, kept, rest) => {
     const key = Buffer.from([0, type, 0, 1, 103, 0, 1, 116, 0, 0, 0, 0]);
     expect(['g', undefined]).toContain(parseGroupRecord(key, Buffer.concat([valid.subarray(0, kept), rest]))?.group);
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
 });

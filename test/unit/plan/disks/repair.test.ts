@@ -1,5 +1,5 @@
 // The plans for full disks. The invariant: only a stopped broker loses files, and only the oldest segments of an ordinary topic.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { chooseTrimCuts } from '../../../../src/flows/topics/trim.js';
 import { facts as factsSource } from '../../../../src/model/checks/check.js';
@@ -86,7 +86,7 @@ function replay(stages: readonly Stage[], segments: readonly Segment[]): readonl
   });
 }
 
-it('keeps the invariant, and every record within the retention, on random logs', () => {
+it('keeps the invariant, and every record within the retention, on random logs', async () => {
   const logs = fc.array(fc.record({ bytes: fc.nat(GIB), ageMs: fc.nat(10_000) }), { minLength: 2, maxLength: 8 }).map(segmentsOf);
   let deletions = 0;
   const property = fc.property(logs, fc.subarray(['n1', 'n2', 'n3']), fc.nat(10_000), fc.nat(2 * GIB - 1), (segments, down, ms, bytes) => {
@@ -102,7 +102,7 @@ it('keeps the invariant, and every record within the retention, on random logs',
     }
     expect(replay(planTopicRepair(incident, { cuts: chooseTrimCuts('t', incident, new Map()) }).stages, segments)).toHaveLength(3);
   });
-  fc.assert(property, { seed: 1, numRuns: 40 });
+  await fc.assert(property, { seed: 1, numRuns: 40 });
   expect(deletions).toBeGreaterThan(20);
 });
 

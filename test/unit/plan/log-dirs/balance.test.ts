@@ -1,5 +1,5 @@
 // The planner and the executor of log directory moves, on a simulated broker.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { logDirMoveExecutor } from '../../../../src/apply/executors/log-dir-move.js';
 import type { ClusterExecutorContext } from '../../../../src/apply/executors/executor.js';
@@ -79,7 +79,7 @@ async function rebalance(broker: LogDirBroker, retiring: readonly string[], onPo
 
 it('after any interrupted runs: fills no disk, copies only under the throttle, empties what retires, and then moves nothing', async () => {
   const interruptions = fc.array(fc.record({ retiring: anyRetiring, polls: fc.nat(8) }), { maxLength: 3 });
-  const property = fc.asyncProperty(anyBroker, interruptions, anyRetiring, async (create, earlier, retiring) => {
+  const property = fc.property(anyBroker, interruptions, anyRetiring, async (create, earlier, retiring) => {
     const broker = create();
     for (const run of earlier) {
       let polls = 0;

@@ -1,5 +1,5 @@
 // Rack-aware reassignment plans and replica assignment on Kafka 0.8, judged by a brute-force definition of the best spread.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { PROBE_TOPIC } from '../../../../src/model/queries/internal-topics.js';
 import { NO_RACKS, type BrokerRacks } from '../../../../src/model/queries/racks.js';
@@ -60,8 +60,8 @@ const clusters = layouts.chain((racks) =>
 );
 
 describe('rebalance with racks', () => {
-  it('gives every partition the best spread, and a second run moves nothing', () => {
-    fc.assert(
+  it('gives every partition the best spread, and a second run moves nothing', async () => {
+    await fc.assert(
       fc.property(clusters, ({ racks, before }) => {
         const { after, moves, minBytes } = rebalance(before, racks);
         for (const [i, { replicas }] of after.entries()) expectBestSpread(replicas, before[i]?.replicas.length ?? 0, racks);
@@ -72,10 +72,10 @@ describe('rebalance with racks', () => {
     );
   });
 
-  it('moves nothing in a second run on a nearly empty cluster, although the first wrote to the probe topic', () => {
+  it('moves nothing in a second run on a nearly empty cluster, although the first wrote to the probe topic', async () => {
     const withProbe = (partitions: readonly ReplicaAssignment[], bytes: number): readonly ReplicaAssignment[] =>
       partitions.map((one) => (one.partition < 3 ? { ...one, topic: PROBE_TOPIC, bytes } : one));
-    fc.assert(
+    await fc.assert(
       fc.property(clusters, fc.boolean(), fc.nat(500), ({ racks, before }, withRacks, written) => {
         const plan = (partitions: readonly ReplicaAssignment[]) =>
           planReassignments(partitions, [...racks.keys()], true, withRacks ? racks : NO_RACKS);
@@ -90,8 +90,8 @@ describe('rebalance with racks', () => {
     );
   });
 
-  it('evens out the replica counts within each rack', () => {
-    fc.assert(
+  it('evens out the replica counts within each rack', async () => {
+    await fc.assert(
       fc.property(clusters, ({ racks, before }) => {
         const empty = before.map((old) => ({ ...old, bytes: 0 }));
         const counts = countsOf(rebalance(empty, racks).after, racks);
@@ -133,8 +133,8 @@ describe('rebalance with racks', () => {
 });
 
 describe('drain with racks', () => {
-  it('copies only the drained replicas, and keeps the best spread that the other brokers allow', () => {
-    fc.assert(
+  it('copies only the drained replicas, and keeps the best spread that the other brokers allow', async () => {
+    await fc.assert(
       fc.property(clusters, ({ racks, before }) => {
         const { after: spread } = rebalance(before, racks);
         const brokers = [...racks.keys()].slice(1);
@@ -149,8 +149,8 @@ describe('drain with racks', () => {
 });
 
 describe('a changed replication factor with racks', () => {
-  it('keeps the best spread and the preferred leader', () => {
-    fc.assert(
+  it('keeps the best spread and the preferred leader', async () => {
+    await fc.assert(
       fc.property(clusters, fc.integer({ min: 1, max: 5 }), ({ racks, before }, factor) => {
         const { after: spread } = rebalance(before, racks);
         const moves = planReplicationFactor(
@@ -182,8 +182,8 @@ describe('a changed replication factor with racks', () => {
 });
 
 describe('new partitions on Kafka 0.8', () => {
-  it('get the best spread, with leaders assigned round-robin', () => {
-    fc.assert(
+  it('get the best spread, with leaders assigned round-robin', async () => {
+    await fc.assert(
       fc.property(layouts, fc.integer({ min: 1, max: 5 }), fc.nat(20), (racks, replicationFactor, start) => {
         const options = { brokers: [...racks.keys()], racks, replicationFactor, start, shift: start };
         const lists = Object.values(assignReplicas(partitionRange(start, start + racks.size), options));

@@ -1,5 +1,5 @@
 // Planning partition reassignments and splitting them into batches.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AppError } from '../../../../src/errors/app-error.js';
 import { partitionName, type Reassignment, type ReplicaAssignment } from '../../../../src/model/plan/replicas.js';
@@ -36,8 +36,8 @@ const loadOf = (partitions: readonly ReplicaAssignment[], id: number): { readonl
 };
 
 describe('reassignments', () => {
-  it('drain a broker, keep the replication factor, and never put two replicas on one broker', () => {
-    fc.assert(
+  it('drain a broker, keep the replication factor, and never put two replicas on one broker', async () => {
+    await fc.assert(
       fc.property(placements(5), (drawn) => {
         const before = placed(drawn);
         const { moves, minBytes } = planReassignments(before, [0, 1, 2, 3], false);
@@ -65,8 +65,8 @@ describe('reassignments', () => {
     expect(Math.max(...leaderCounts) - Math.min(...leaderCounts), leaderCounts.join()).toBeLessThanOrEqual(1);
   });
 
-  it('never copy less than the lower bound', () => {
-    fc.assert(
+  it('never copy less than the lower bound', async () => {
+    await fc.assert(
       fc.property(placements(5), fc.integer({ min: 3, max: 6 }), (drawn, brokers) => {
         const { moves, minBytes } = planReassignments(placed(drawn), [...Array(brokers).keys()], true);
         expect(moves.reduce((sum, { bytes }) => sum + bytes, 0)).toBeGreaterThanOrEqual(minBytes);
@@ -74,8 +74,8 @@ describe('reassignments', () => {
     );
   });
 
-  it('copy nothing on a balanced cluster, so a second run is a no-op', () => {
-    fc.assert(
+  it('copy nothing on a balanced cluster, so a second run is a no-op', async () => {
+    await fc.assert(
       fc.property(placements(4), (drawn) => {
         const before = placed(drawn);
         const once = after(before, planReassignments(before, [0, 1, 2, 3], true).moves);

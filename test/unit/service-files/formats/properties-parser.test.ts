@@ -1,6 +1,6 @@
 // Parsing of Java properties files.
 import { describe, expect, it } from 'vitest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { formatPropertyLines } from '../../../../src/service-files/formats/properties.js';
 import { readProperties } from '../../../../src/service-files/formats/properties-parser.js';
 import { cpuTimer } from '../../../support/runner/cpu-time.js';
@@ -8,9 +8,9 @@ import { cpuTimer } from '../../../support/runner/cpu-time.js';
 const read = (text: string): Readonly<Record<string, string>> => Object.fromEntries(readProperties(text));
 
 describe('readProperties', () => {
-  it('round-trips any encoded entries', () => {
+  it('round-trips any encoded entries', async () => {
     const text = fc.string({ unit: 'binary' });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.uniqueArray(
           fc.tuple(

@@ -2,7 +2,7 @@
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { createInterface, type Interface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
   escapePropertyKey,
@@ -51,7 +51,7 @@ describe('against java.util.Properties', { tags: ['javac'] }, () => {
   it('reads every key and value back', async () => {
     const entries = fc.uniqueArray(fc.tuple(text, text), { selector: ([key]) => key, maxLength: 5 });
     await fc.assert(
-      fc.asyncProperty(entries, async (written) => {
+      fc.property(entries, async (written) => {
         expect(await read(formatPropertyLines(written))).toBe(expectedOf(written));
       }),
       { numRuns: 2000 },
@@ -65,7 +65,7 @@ describe('against java.util.Properties', { tags: ['javac'] }, () => {
       text,
     );
     await fc.assert(
-      fc.asyncProperty(text, config, async (a, given) => {
+      fc.property(text, config, async (a, given) => {
         const file = renderProperties({ template, values: { a }, config: given });
         expect(await read(file)).toBe(expectedOf(Object.entries({ b: '2', ...given, a })));
       }),

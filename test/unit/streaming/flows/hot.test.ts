@@ -30,7 +30,7 @@ const documentAt = (ageMs: number, change: object = {}): string => {
 async function broker(messages: readonly string[]): Promise<FakeServer> {
   const server: FakeServer = await startFakeServer((socket) => {
     const decoder = new FrameDecoder(1 << 20);
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       for (const body of decoder.push(chunk)) {
         const reader = new ByteReader(body);
         const header = readHeader(reader);

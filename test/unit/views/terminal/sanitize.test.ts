@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   indentContinuationLines,
@@ -56,8 +56,8 @@ describe('untrusted text on a terminal', () => {
     expect(sanitizeLine('ی\u200c\u200c 👩\u200da é\u200d')).toBe('ی\u200c\ufffd 👩\ufffda é\ufffd');
   });
 
-  it('is safe for any input', () => {
-    fc.assert(
+  it('is safe for any input', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 0xffff })), (units) => {
         const text = String.fromCharCode(...units);
         expect(sanitizeForTerminal(text).replace(/(?<=[^ -~])[\u200c\u200d]|[\u200c\u200d](?=[^ -~])/g, '')).not.toMatch(DANGEROUS);

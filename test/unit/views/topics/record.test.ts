@@ -1,5 +1,5 @@
 // A record always prints as one line, and its JSON form is lossless.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { FetchedRecord } from '../../../../src/model/kafka-admin.js';
 import { formatRecordAsJson, formatRecordAsLine } from '../../../../src/views/topics/record.js';
@@ -23,12 +23,12 @@ it.each([
   expect(formatRecordAsLine(3, given)).toBe(line);
 });
 
-it('prints any bytes without control characters, and round-trips them through JSON', () => {
+it('prints any bytes without control characters, and round-trips them through JSON', async () => {
   const bytes = fc.oneof(
     fc.string().map((text) => Buffer.from(`\u001b${text}\u0085é`)),
     fc.uint8Array().map((part) => Buffer.from(part)),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.option(bytes), fc.option(bytes), (key, value) => {
       expect(formatRecordAsLine(0, record(key, value))).not.toMatch(/[\p{Cc}]/u);
       const json = formatRecordAsJson(0, record(key, value));

@@ -25,7 +25,7 @@ export async function startFakeBroker(onRequest: (socket: Socket, header: Reques
   const asked: RequestHeader[] = [];
   const server = await startFakeServer((socket) => {
     const decoder = new FrameDecoder(1 << 20);
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       for (const body of decoder.push(chunk)) {
         const header = readHeader(new ByteReader(body));
         asked.push(header);

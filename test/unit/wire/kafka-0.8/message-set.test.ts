@@ -1,6 +1,6 @@
 // Kafka 0.8 message sets with every codec. A corrupt message is reported and does not hide its neighbours.
 import { crc32, gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ByteWriter, MalformedDataError } from '../../../../src/wire/bytes.js';
 import { messageSetToBatches } from '../../../../src/kafka/live/message-batches.js';
@@ -44,19 +44,19 @@ const expectIntact = (set: Buffer, written: readonly KafkaMessage[]): void => {
   expect([textOf(read.map(toMessage)), unreadable, truncated]).toEqual([textOf(written), [], null]);
 };
 
-it('reads an uncompressed message set', () => {
-  fuzzBinaryParser(messages, (written) => expectIntact(messageSet(written), written));
+it('reads an uncompressed message set', async () => {
+  await fuzzBinaryParser(messages, (written) => expectIntact(messageSet(written), written));
 });
 
-it('writes a readable message set with all offsets 0, for the broker to assign', () => {
-  fuzzBinaryParser(messages, (written) => {
+it('writes a readable message set with all offsets 0, for the broker to assign', async () => {
+  await fuzzBinaryParser(messages, (written) => {
     const sent = written.map((message) => ({ ...message, offset: 0 }));
     expectIntact(writeMessageSet(written), sent);
   });
 });
 
-it('converts messages to a record batch and back', () => {
-  fuzzBinaryParser(messages, (written) => {
+it('converts messages to a record batch and back', async () => {
+  await fuzzBinaryParser(messages, (written) => {
     const { batches } = messageSetToBatches(messageSet(written), {
       from: 0,
       substituteTimes: written.map(({ offset }) => ({ endOffset: offset + 1, timestamp: 1e12 - offset })),
@@ -84,8 +84,8 @@ it('reports a message whose value is longer than the message, even with a valid 
   });
 });
 
-it('reports the full size of a truncated message', () => {
-  fuzzBinaryParser(fc.tuple(messages, fc.nat()), ([written, at]) => {
+it('reports the full size of a truncated message', async () => {
+  await fuzzBinaryParser(fc.tuple(messages, fc.nat()), ([written, at]) => {
     const last = messageBytes(written.at(-1) ?? { offset: 0, key: null, value: null });
     const keptBytes = 12 + (at % (last.length - 12));
     const set = Buffer.concat([messageSet(written.slice(0, -1)), last.subarray(0, keptBytes)]);
@@ -95,8 +95,8 @@ it('reports the full size of a truncated message', () => {
 });
 
 describe.each(CODECS)('a message set compressed with %s', (_name, codec, compress) => {
-  it('is read as it was written', () => {
-    fuzzBinaryParser(messages, (written) => expectIntact(compressedSet(written, codec, compress), written));
+  it('is read as it was written', async () => {
+    await fuzzBinaryParser(messages, (written) => expectIntact(compressedSet(written, codec, compress), written));
   });
 
   it('is reported by offset when truncated, and its neighbours are still read', () => {
@@ -114,9 +114,9 @@ describe.each(CODECS)('a message set compressed with %s', (_name, codec, compres
     });
   });
 
-  it('fails with a clear error when corrupt, and respects the size limit', () => {
+  it('fails with a clear error when corrupt, and respects the size limit', async () => {
     const compressed = compress(messageSet([{ offset: 1, key: Buffer.from('k'), value: Buffer.from('some words '.repeat(40)) }]));
-    fuzzBinaryParser(corrupted([compressed]), (corrupt) => {
+    await fuzzBinaryParser(corrupted([compressed]), (corrupt) => {
       try {
         expect(decompress(codec, corrupt, 4096).length).toBeLessThanOrEqual(4096);
       } catch (error) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { BrokerMetadata } from '../../../../src/model/observed.js';
 import { ByteReader, ByteWriter, MalformedDataError } from '../../../../src/wire/bytes.js';
@@ -25,8 +25,8 @@ describe('Metadata of Kafka 0.8.2.1', () => {
     expect(topics[0]?.partitions).toContainEqual({ error: 0, partition: 2, leader: 0, replicas: [0, 1, 2], isr: [0, 1, 2] });
   });
 
-  test('round-trips any response', () => {
-    fc.assert(
+  test('round-trips any response', async () => {
+    await fc.assert(
       fc.property(metadata, (expected) => {
         expect(decodeMetadataResponse(new ByteReader(encode(expected)))).toEqual(expected);
       }),

@@ -1,5 +1,5 @@
 // Records of __consumer_offsets, as the brokers write them.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ByteWriter } from '../../../../src/wire/bytes.js';
 import { readOffsetCommitRecord } from '../../../../src/wire/kafka-0.8/offset-record.js';
@@ -9,9 +9,9 @@ const keyOf = (group: string, topic: string, partition: number, version = 0): Bu
 const valueOf = (offset: number, at: number): Buffer =>
   new ByteWriter().i16(0).i64(BigInt(offset)).string16('anything').i64(BigInt(at)).toBuffer();
 
-it('parses the group, partition, offset and commit time', () => {
+it('parses the group, partition, offset and commit time', async () => {
   const number = fc.nat({ max: 2 ** 31 - 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string(), fc.string(), number, number, number, (group, topic, partition, offset, at) => {
       expect(readOffsetCommitRecord(keyOf(group, topic, partition), valueOf(offset, at))).toEqual({
         group,

@@ -23,7 +23,7 @@ export async function startFakeZooKeeper(
   const server = await startFakeServer((socket) => {
     const decoder = new FrameDecoder(1 << 20);
     let opened = false;
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       for (const body of decoder.push(chunk)) {
         if (!opened) {
           opened = true;

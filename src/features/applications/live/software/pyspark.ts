@@ -58,20 +58,20 @@ export function obtainPyspark(lock: PysparkLock, release: Release, options: Obta
 
 async function extractFiles(file: string, { archive, files }: PysparkLock): Promise<readonly TarFile[]> {
   const { list } = await import('tar');
-  const contents = new Map<string, Promise<Buffer>>();
+  const contents = new Map<string, Buffer>();
   await list({
     file,
     strict: true,
-    onReadEntry: (entry) => {
-      if (files.some(({ from, bytes }) => from === entry.path && bytes === entry.size)) contents.set(entry.path, entry.concat());
+    onEntry: async (entry) => {
+      if (files.some(({ from, bytes }) => from === entry.path && bytes === entry.size))
+        contents.set(entry.path, Buffer.from(await entry.arrayBuffer()));
     },
   }).catch((error: unknown) => {
     throw bundleRefusedError(archive.file, errorReasonOf(error), ['Run the same command again.']);
   });
-  const verified = files.map(async (one): Promise<TarFile> => {
-    const content = await contents.get(one.from);
+  return files.map((one): TarFile => {
+    const content = contents.get(one.from);
     if (content !== undefined && sha256(content) === one.sha256) return { path: one.file, mode: MODE, content };
     throw bundleRefusedError(archive.file, `${one.from} is missing or does not match its checksum`, ['Reinstall fams-ops.']);
   });
-  return Promise.all(verified);
 }

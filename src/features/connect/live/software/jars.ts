@@ -56,18 +56,18 @@ export async function readJars(file: string, name: string): Promise<readonly Jar
 }
 
 async function jarsInTar(file: string, reserve: (bytes: number) => void): Promise<readonly Jar[]> {
-  const jars: Promise<Jar>[] = [];
+  const jars: Jar[] = [];
   let sizes = 0;
   await list({
     file,
     strict: true,
-    onReadEntry: (entry) => {
+    onEntry: async (entry) => {
       if (entry.type !== 'File' || !isJar(entry.path) || (sizes += entry.size) > MAX_PLUGIN_BYTES) return;
-      jars.push(entry.concat().then((content) => ({ name: basename(entry.path), content })));
+      jars.push({ name: basename(entry.path), content: Buffer.from(await entry.arrayBuffer()) });
     },
   });
   reserve(sizes);
-  return Promise.all(jars);
+  return jars;
 }
 
 async function jarsInZip(path: string, reserve: (bytes: number) => void): Promise<readonly Jar[]> {

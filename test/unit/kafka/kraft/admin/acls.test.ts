@@ -1,5 +1,5 @@
 // ACLs are classified as managed or unmanaged. None is dropped, whatever its codes.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { classifyAcls, type ProtocolAcl } from '../../../../../src/kafka/kraft/admin/acls.js';
 
@@ -14,7 +14,7 @@ const READ_ORDERS: ProtocolAcl = {
   permissionType: 3,
 };
 
-it('keeps every ACL', () => {
+it('keeps every ACL', async () => {
   const code = fc.integer({ min: -1, max: 17 });
   const acl = fc.record({
     principal: fc.constantFrom('User:shop', 'User:*', 'Group:ops', ''),
@@ -25,7 +25,7 @@ it('keeps every ACL', () => {
     operation: code,
     permissionType: fc.integer({ min: 2, max: 4 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(acl), (acls) => {
       const { acls: managed, otherAcls, managedUsers, recordedAcls = [] } = classifyAcls(acls);
       expect(managed.length + otherAcls.length + managedUsers.length + recordedAcls.length).toBe(acls.length);

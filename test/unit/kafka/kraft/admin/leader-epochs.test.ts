@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { lastRecordEpoch, parseLeaderEpochs } from '../../../../../src/kafka/kraft/admin/unclean-election.js';
 import { createUncleanLeaderChooser, type ReplicaLogEnd } from '../../../../../src/kafka/live/unclean-election.js';
@@ -31,9 +31,9 @@ it('reads the checkpoints of live replicas from a log directory', () => {
   ]);
 });
 
-it('parses any topic name and entries', () => {
+it('parses any topic name and entries', async () => {
   const entries = fc.array(fc.record({ epoch: fc.nat(), startOffset: fc.maxSafeNat() }), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.stringMatching(/^[\w.-]{1,20}$/), fc.nat(), entries, (topic, partition, written) => {
       const lines = written.map(({ epoch, startOffset }) => `/d/${topic}-${partition}/leader-epoch-checkpoint:${epoch} ${startOffset}`);
       expect(parseLeaderEpochs(lines.join('\n')).get(`${topic}/${partition}`)).toEqual(written);

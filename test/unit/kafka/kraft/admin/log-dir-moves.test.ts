@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { mkdir, stat, statfs, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { loadRemoteScript } from '../../../../../src/hosts/session/scripts.js';
 import { parseLogDirSpace } from '../../../../../src/kafka/kraft/admin/log-dir-moves.js';
@@ -29,12 +29,12 @@ it.each(SHELLS)('reads the file system of each log directory and what the broker
   expect(await run(used, join(host.home, 'gone'))).toMatchObject({ code: 1, stdout: '' });
 });
 
-it('accepts only five numbers that describe a file system with a size', () => {
+it('accepts only five numbers that describe a file system with a size', async () => {
   const word = fc.oneof({ weight: 8, arbitrary: fc.nat() }, fc.constantFrom(0, -1, 1.5, NaN));
   const property = fc.property(fc.array(word, { minLength: 4, maxLength: 6 }), (words) => {
     const [, blockSize = 0, blocks = 0, free = 0] = words;
     const isValid = words.length === 5 && words.every((one) => Number.isInteger(one) && one >= 0) && blockSize * blocks > 0;
     expect(parseLogDirSpace(words.join(' '))?.freeBytes).toBe(isValid ? free * blockSize : undefined);
   });
-  fc.assert(property, { seed: 113, numRuns: 500 });
+  await fc.assert(property, { seed: 113, numRuns: 500 });
 });

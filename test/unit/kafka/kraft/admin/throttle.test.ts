@@ -1,5 +1,5 @@
 // The configs that throttle a reassignment, and the entries that record them.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { encodeThrottleClientId, parseThrottleClientId } from '../../../../../src/kafka/kraft/admin/throttle-records.js';
 import { throttledReplicas } from '../../../../../src/kafka/kraft/admin/throttle.js';
@@ -38,7 +38,7 @@ it('throttles the whole topic when the list would not fit into a config', () => 
   expect(throttled([1, 2], {}, 5000).changes.map(({ value }) => value)).toEqual(['*', '*']);
 });
 
-it('parses every entry that it writes, and no other client id', () => {
+it('parses every entry that it writes, and no other client id', async () => {
   const change = fc.record({
     type: fc.constantFrom('broker' as const, 'topic' as const),
     name: fc.string(),
@@ -46,13 +46,13 @@ it('parses every entry that it writes, and no other client id', () => {
     previous: fc.option(fc.string()),
     value: fc.string(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(change, (written) => {
       expect(parseThrottleClientId(encodeThrottleClientId(written))).toEqual(written);
     }),
     { seed: 38 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
       expect(parseThrottleClientId(`fams-ops-throttle:${text}`)).toBeNull();
     }),

@@ -1,5 +1,5 @@
 // kafka.client-listener and kafka.advertised check the ports that applications use.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   advertisedEndpoint,
@@ -69,9 +69,9 @@ describe('kafka.client-listener', () => {
     expect(selectChecks([kafkaClientListener], { fast: true, singlePass: true }).skipped).toEqual([]);
   });
 
-  it('finds a listener in advertised.listeners, in any order, case and spacing', () => {
+  it('finds a listener in advertised.listeners, in any order, case and spacing', async () => {
     const listeners = fc.shuffledSubarray(['closed://a:9093', 'NOTCLOSED://b:1', 'INTERNAL://a:9094']);
-    fc.assert(
+    await fc.assert(
       fc.property(listeners, fc.constantFrom(',', ' , '), (list, comma) => {
         expect(advertisedEndpoint(list.join(comma), 'CLOSED')).toBe(list.includes('closed://a:9093') ? 'a:9093' : null);
       }),

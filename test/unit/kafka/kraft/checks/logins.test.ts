@@ -1,5 +1,5 @@
 // kafka.logins, from the lines of a broker's log.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { kafkaLogins } from '../../../../../src/kafka/kraft/checks/logins.js';
 import { failedLoginsSource, parseFailedLogins } from '../../../../../src/kafka/kraft/security/live/failed-logins.js';
@@ -47,9 +47,9 @@ describe('kafka.logins', () => {
     expect(reportsOf(null).map(({ status }) => status)).toContain('unknown');
   });
 
-  it('takes the address from Kafka, whatever the reason contains', () => {
+  it('takes the address from Kafka, whatever the reason contains', async () => {
     const forged = fc.string().map((text) => `${text} ${lines(1, '10.0.0.66', TLS).join()}`);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.string(), forged), (reason) => {
         expect(parseFailedLogins([NOW, ...lines(1, '10.0.0.9', reason)].join('\n'))).toMatchObject([
           { client: '10.0.0.9', ageMs: 180_000 },

@@ -43,7 +43,7 @@ const replies = (active: Quorum | null, unresponsive: readonly number[] = []): r
     id,
     reached: true,
     responded: !unresponsive.includes(id),
-    quorum: active !== null && id === active.leader ? active : null,
+    quorum: id === active?.leader ? active : null,
     reason: unresponsive.includes(id) ? 'refused' : '',
   }));
 

@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { CA_EXTENSIONS, CertificateMaker, rsaKey } from '../../../../support/fixtures/certificate-maker.js';
 import { IS_FULL_RUN } from '../../../../support/runner/full-run.js';
@@ -150,7 +150,7 @@ it('converges in random histories of renewals, kills, restarts and lost hosts', 
     host: fc.constantFrom(...HOSTS),
     fault: fc.constantFrom('none', 'none', 'restart', 'stopped' as const, 'unreachable' as const),
   });
-  const property = fc.asyncProperty(fc.array(run, { minLength: 2, maxLength: 5 }), async (history) => {
+  const property = fc.property(fc.array(run, { minLength: 2, maxLength: 5 }), async (history) => {
     const model = releasedCluster();
     const brokers = [...model.brokers.values()];
     const last = { chain: ['old'], scope: 'all', killAfter: Infinity, host: A, fault: 'none' } as const;

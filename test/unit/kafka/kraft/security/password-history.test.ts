@@ -3,7 +3,7 @@
 import { createHash, createHmac, pbkdf2Sync } from 'node:crypto';
 import { appendFileSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { recordPasswords } from '../../../../../src/apply/executors/password-history.js';
 import { lookUpInPasswordHistory } from '../../../../../src/kafka/kraft/security/live/password-history.js';
@@ -125,10 +125,10 @@ it.each([
   expect(actions.map(({ host }) => host).join('')).toBe(expected);
 });
 
-it('reads a truncated or damaged record or file without throwing', () => {
+it('reads a truncated or damaged record or file without throwing', async () => {
   const record = credentialRecord(USER, 'first');
   const position = fc.nat(record.length - 2);
-  fc.assert(
+  await fc.assert(
     fc.property(position, position, fc.nat(255), (length, at, byte) => {
       expect(findLoggedCredentials(record.subarray(0, length), USER).all).toEqual([]);
       const damaged = Buffer.from(record).fill(byte, at, at + 1);

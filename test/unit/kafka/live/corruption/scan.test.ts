@@ -1,5 +1,5 @@
 // Scans of randomly damaged segments, which are served as a broker serves them: by index and length fields, without a CRC check.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { probeReplica, scanReplica } from '../../../../../src/kafka/live/corruption/scan.js';
 import type { ReplicaChunk, ReplicaReader } from '../../../../../src/model/corruption.js';
@@ -44,7 +44,7 @@ const flipped = (batch: Buffer, at: number, bit: number): Buffer => batch.fill(b
 
 it('passes a compacted replica, whatever its gaps and the size of the responses', () =>
   fc.assert(
-    fc.asyncProperty(fc.array(fc.nat(BATCHES - 2)), anyLimit, async (removed, limit) => {
+    fc.property(fc.array(fc.nat(BATCHES - 2)), anyLimit, async (removed, limit) => {
       const reader = replicaOf((batch, i) => (removed.includes(i) ? EMPTY : batch), limit);
       expect(await scanReplica({ reader, peers: [] })).toEqual({ unreadable: [], end: END });
     }),
@@ -53,7 +53,7 @@ it('passes a compacted replica, whatever its gaps and the size of the responses'
 
 it('names exactly the batch with a flipped bit in its length or content, and a probe finds it again', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       anyBatch,
       fc.oneof(fc.integer({ min: AT.length, max: AT.epoch - 1 }), fc.integer({ min: AT.magic, max: SIZE - 1 })),
       fc.nat(7),
@@ -69,7 +69,7 @@ it('names exactly the batch with a flipped bit in its length or content, and a p
 
 it('notices a flipped bit in a base offset, which no CRC covers', () =>
   fc.assert(
-    fc.asyncProperty(anyBatch, fc.oneof(fc.nat(7), fc.constant(7)), fc.nat(7), async (index, at, bit) => {
+    fc.property(anyBatch, fc.oneof(fc.nat(7), fc.constant(7)), fc.nat(7), async (index, at, bit) => {
       const reader = replicaOf((batch, i) => (i === index ? flipped(batch, at, bit) : batch));
       expect((await scanReplica({ reader, peers: [replicaOf()] })).unreadable).not.toEqual([]);
     }),

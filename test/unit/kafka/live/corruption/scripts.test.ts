@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { loadRemoteScript } from '../../../../../src/hosts/session/scripts.js';
 import { parseDamageLog } from '../../../../../src/kafka/live/corruption/broker-log.js';
@@ -190,7 +190,7 @@ describe.each(SHELLS)('in %s', (shell) => {
   });
 });
 
-it('parses only valid partitions and offsets from any output', () => {
+it('parses only valid partitions and offsets from any output', async () => {
   const word = (...likely: readonly string[]) => fc.oneof(fc.constantFrom(...likely), fc.string());
   const line = fc.tuple(
     word('logged', 'recorded', 'kept'),
@@ -198,7 +198,7 @@ it('parses only valid partitions and offsets from any output', () => {
     word('t-0', 'a;b-1'),
     word('7', '-1', '1e9'),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line), (lines) =>
       parseDamageLog(lines.map((words) => words.join(' ')).join('\n')).reports.every(
         (report) => parseReplicaName(replicaName(report)) !== null && Number.isSafeInteger(report.offset) && report.offset >= 0,

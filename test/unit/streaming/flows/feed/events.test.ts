@@ -1,6 +1,6 @@
 // Conversion of input files to the pipe-delimited lines that the producer reads.
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { toPageViewLines } from '../../../../../src/features/streaming/flows/feed/events.js';
 import { detectInputFormat } from '../../../../../src/features/streaming/flows/feed/format.js';
@@ -96,7 +96,7 @@ describe('a table', () => {
     const cell = fc.constantFrom('a', '1', '0', '1,5', '', '"', '"x"', '"x\ny"', 'page', '|');
     const rows = fc.array(fc.array(cell, { minLength: 1, maxLength: 5 }), { maxLength: 12 });
     await fc.assert(
-      fc.asyncProperty(rows, fc.integer({ min: 1, max: 40 }), async (table, size) => {
+      fc.property(rows, fc.integer({ min: 1, max: 40 }), async (table, size) => {
         const text = `page;clicks;minutes;like\n${table.map((row) => `${row.join(';')}\n`).join('')}end;1;1;1\n`;
         const { lines } = await read(text, size);
         expect(lines).toHaveLength(text.split('\n').length - 1);
