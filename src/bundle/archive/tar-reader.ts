@@ -136,7 +136,9 @@ class TarReader {
     try {
       return this.parser.next();
     } catch (error) {
-      throw new ArchiveError(this.entries > 0 ? `it is corrupt: ${errorReasonOf(error)}` : 'it is not a tar or tar.gz file');
+      throw new ArchiveError(
+        this.entries > 0 ? `it is corrupt: ${errorReasonOf(error).replace(/^TAR_\w+: /, '')}` : 'it is not a tar or tar.gz file',
+      );
     }
   }
 

@@ -154,11 +154,7 @@ describe('rejects unsafe entries:', () => {
       ],
       'not an earlier file in the archive',
     ],
-    [
-      'a hard link with content',
-      [{ path: `${TOP}/h`, type: '1', link: `${TOP}/libs/${TOP}.jar`, content: 'x' }],
-      'it has content, which type',
-    ],
+    ['a hard link with content', [{ path: `${TOP}/h`, type: '1', link: `${TOP}/libs/${TOP}.jar`, content: 'x' }], 'Link entry with a body'],
     ['the same file twice', [{ path: `${TOP}/config/server.properties` }], 'it would overwrite an earlier file with the same path'],
     [
       'a directory over a file',
@@ -170,7 +166,7 @@ describe('rejects unsafe entries:', () => {
     ['an unreadable file', [{ path: `${TOP}/bin/x`, mode: 0o200 }], 'it is not accessible to its owner (mode 200)'],
     [
       'a sparse file in a pax header',
-      [{ path: 'x', type: 'x', content: '22 GNU.sparse.name=a\n' }, { path: `${TOP}/x` }],
+      [{ path: 'x', type: 'x', content: '21 GNU.sparse.size=0\n26 GNU.sparse.numblocks=1\n22 GNU.sparse.map=0,0\n' }, { path: `${TOP}/x` }],
       'it contains a sparse file',
     ],
     [
@@ -256,7 +252,7 @@ describe('rejects corrupt archives:', () => {
     [
       'an entry after half an end marker',
       Buffer.concat([tarOf(GOOD, Buffer.alloc(512)), tarOf([{ path: `${TOP}/late` }])]),
-      'it follows the end-of-archive marker',
+      'an entry that follows the end-of-archive marker',
     ],
     ['only an end marker', END, 'it is not a tar or tar.gz file'],
   ])('%s', async (_what, bytes, message) => {
