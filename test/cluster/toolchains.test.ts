@@ -51,8 +51,6 @@ describe.skipIf(!available.ok)(`Maven 4 with JDK 25${available.ok ? '' : `: ${av
     vi.stubEnv('JAVA_HOME', jdk);
     // The downloaded JDK does not know the CA of a TLS proxy, which the machine's own JDK does.
     vi.stubEnv('MAVEN_OPTS', `-Djavax.net.ssl.trustStore=${trustStore} ${process.env['MAVEN_OPTS'] ?? ''}`);
-    // Maven 4 would otherwise contact every repository that the POM of a dependency names.
-    vi.stubEnv('MAVEN_ARGS', '-Daether.remoteRepositoryFilter.prefixes=false');
   }
 
   async function classesIn(jar: string): Promise<readonly string[]> {

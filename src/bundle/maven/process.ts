@@ -14,6 +14,9 @@ const IDLE_TIMEOUT_MS = 5 * 60_000;
  */
 const MAVEN_3_RESOLUTION = '-Dmaven.resolver.dependencyManagerTransitivity=false';
 
+/** Maven 3.10 and 4 would otherwise ask every repository that the POM of a dependency names which artifacts it has. */
+const NO_PREFIX_FILES = '-Daether.remoteRepositoryFilter.prefixes=false';
+
 /** A short run would spend most of its CPU time in the optimising compiler. The user's own options come later, and win. */
 const SHORT_RUN_FLAGS = '-XX:TieredStopAtLevel=1';
 
@@ -52,7 +55,7 @@ export async function runMavenOnce(args: readonly string[], cwd: string, options
     yield text;
   };
   const { execa } = await import('execa');
-  const result = await execa('mvn', [MAVEN_3_RESOLUTION, ...args], {
+  const result = await execa('mvn', [MAVEN_3_RESOLUTION, NO_PREFIX_FILES, ...args], {
     cwd,
     env: {
       ...Object.fromEntries(secretVariables.map((name) => [name, undefined])),
@@ -74,6 +77,8 @@ export async function runMavenOnce(args: readonly string[], cwd: string, options
   return { error, retryable, lines };
 }
 
+/** The line after `dependency:` names it again, with the cause. */
+const UNINFORMATIVE = /^(BUILD FAILURE$|dependency: )/;
 const NO_COMPILER = 'No compiler is provided in this environment';
 
 function toMavenError(code: string | undefined, exitCode: number | undefined, lines: readonly string[], options: MavenOptions): AppError {
@@ -89,8 +94,11 @@ function toMavenError(code: string | undefined, exitCode: number | undefined, li
       installJdkRemedy(),
       workaround,
     ]);
-  const errors = lines.filter((line) => line.startsWith('[ERROR]')).map((line) => line.slice('[ERROR]'.length).trim());
   // Maven's first lines give the cause; the later ones explain its own options.
+  const errors = lines
+    .filter((line) => line.startsWith('[ERROR]'))
+    .map((line) => line.slice('[ERROR]'.length).trim())
+    .filter((line) => !UNINFORMATIVE.test(line));
   const excerpt = errors.length > 0 ? errors.slice(0, 2) : lines.slice(-5);
   // Repository URLs in the user's settings may contain credentials.
   const reason = excerpt.join(' ').replace(/\/\/[^/@\s]+@/g, '//***@');
