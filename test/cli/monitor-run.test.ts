@@ -1,6 +1,5 @@
 // The monitor's loop as a process, with a host that refuses connections and receivers on loopback.
-import { execFileSync } from 'node:child_process';
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -43,36 +42,42 @@ it('names the variables that it lacks', async () => {
   expect([code, stderr]).toEqual([2, expect.stringContaining('STEADY, FLAKY, HEARTBEAT')]);
 });
 
-it('tells each receiver once, through an outage of one, kill -9 and an invalid inventory', { timeout: 600_000 }, async () => {
-  server.answer = ({ url }) => (url.includes('FLAKY') ? [503, url] : [200, 'ok']);
-  const first = start();
-  await first.says('sent to webhook');
-  await first.says('HTTP 503');
-  expect((await start().ended).code).toBe(5);
-  const status = await sandbox.run('monitor', 'status', '-i', 'fams.yaml');
-  expect([status.code, status.stdout]).toEqual([3, expect.stringMatching(/failing: HTTP 503.*host\.ssh/s)]);
-  expect(Number(execFileSync('ps', ['-o', 'rss=', '-p', String(first.child.pid)])) * 1024).toBeLessThan(100e6);
-  // A request that is still on its way would be accepted, and the killed monitor could not record that.
-  await new Promise<void>((resolve) => {
-    server.answer = () => {
-      resolve();
-      return null;
-    };
-  });
-  first.child.kill('SIGKILL');
-  expect((await first.ended).stderr + status.stdout).not.toContain('-token');
+it(
+  'tells each receiver once, through an outage of one, kill -9 and an invalid inventory',
+  { timeout: 600_000, tags: ['linux'] },
+  async () => {
+    server.answer = ({ url }) => (url.includes('FLAKY') ? [503, url] : [200, 'ok']);
+    const first = start();
+    await first.says('sent to webhook');
+    await first.says('HTTP 503');
+    expect((await start().ended).code).toBe(5);
+    const status = await sandbox.run('monitor', 'status', '-i', 'fams.yaml');
+    expect([status.code, status.stdout]).toEqual([3, expect.stringMatching(/failing: HTTP 503.*host\.ssh/s)]);
+    // Its own memory. Another 55 MB are pages of the Node binary, which processes share.
+    const memory = readFileSync(`/proc/${String(first.child.pid)}/status`, 'utf8');
+    expect(Number(/^RssAnon:\s*(\d+)/m.exec(memory)?.[1]) * 1024).toBeLessThan(55e6);
+    // A request that is still on its way would be accepted, and the killed monitor could not record that.
+    await new Promise<void>((resolve) => {
+      server.answer = () => {
+        resolve();
+        return null;
+      };
+    });
+    first.child.kill('SIGKILL');
+    expect((await first.ended).stderr + status.stdout).not.toContain('-token');
 
-  server.answer = () => [200, 'ok'];
-  sandbox.write('fams.yaml', `${INVENTORY}newerKey: 1\n`);
-  const second = start();
-  await expect.poll(() => titlesAt('STEADY'), POLL).toHaveLength(2);
-  sandbox.write('fams.yaml', INVENTORY);
-  const expected = ['CRITICAL host.ssh', 'CRITICAL monitor.check', 'RESOLVED monitor.check'];
-  await expect.poll(() => ['STEADY', 'FLAKY', 'HEARTBEAT'].map(titlesAt), POLL).toEqual([expected, expected, []]);
-  second.child.kill('SIGTERM');
-  expect((await second.ended).code).toBe(0);
-  expect((await sandbox.run('monitor', 'status', '-i', 'fams.yaml')).code).toBe(1);
-});
+    server.answer = () => [200, 'ok'];
+    sandbox.write('fams.yaml', `${INVENTORY}newerKey: 1\n`);
+    const second = start();
+    await expect.poll(() => titlesAt('STEADY'), POLL).toHaveLength(2);
+    sandbox.write('fams.yaml', INVENTORY);
+    const expected = ['CRITICAL host.ssh', 'CRITICAL monitor.check', 'RESOLVED monitor.check'];
+    await expect.poll(() => ['STEADY', 'FLAKY', 'HEARTBEAT'].map(titlesAt), POLL).toEqual([expected, expected, []]);
+    second.child.kill('SIGTERM');
+    expect((await second.ended).code).toBe(0);
+    expect((await sandbox.run('monitor', 'status', '-i', 'fams.yaml')).code).toBe(1);
+  },
+);
 
 it('sends nothing from a child process whose loop was killed, because the next start would repeat it', async () => {
   const step: Step = {

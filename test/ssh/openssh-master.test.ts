@@ -26,7 +26,8 @@ function commandLineOf(pid: string): string {
 
 /** The files in the directory, and the processes that name it. */
 const leftoversIn = (tmp: string): readonly string[] => [
-  ...readdirSync(tmp),
+  // Node keeps its compile cache there on purpose.
+  ...readdirSync(tmp).filter((name) => name !== 'node-compile-cache'),
   ...readdirSync('/proc')
     .map(commandLineOf)
     .filter((line) => line.includes(tmp)),
