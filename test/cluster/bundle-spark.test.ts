@@ -1,11 +1,12 @@
-// Runs the assembled Spark bundle manually: a master, a worker and an application, on loopback with the Java in PATH.
+// Runs the assembled Spark bundle manually: a master, a worker and an application, on loopback.
 // @module-tag mvn
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
-import { mkdtempSync, openSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { spark13JavaOptions } from '../../src/features/streaming/spark/1.3/generation.js';
+import { condaForgeAvailable, condaJdk } from '../support/bed/conda-forge.js';
 import { freePort } from '../support/runner/ports.js';
 import { compileApplication, unpackSpark } from '../support/clients/spark-applications.js';
 import { waitUntil } from '../support/runner/wait-until.js';
@@ -32,14 +33,9 @@ public class SumOfSquares {
 }
 `;
 
-function javaInPath(): { readonly home: string; readonly major: number } {
-  const found = (process.env['PATH'] ?? '').split(delimiter).map((dir) => join(dir, 'java'));
-  const java = found.find((file) => spawnSync(file, ['-version']).status === 0);
-  if (java === undefined) throw new Error('no java in PATH');
-  const home = join(realpathSync(java), '../..');
-  const [, major = ''] = /^JAVA_VERSION="(?:1\.)?(\d+)/m.exec(readFileSync(join(home, 'release'), 'utf8')) ?? [];
-  return { home, major: Number(major) };
-}
+/** Without the agent of fams-ops, the Hadoop client of Spark 1.3.1 does not run on Java 25. */
+const JAVA = 17;
+const available = condaForgeAvailable();
 
 /** Unpacks the bundle into a temporary directory. */
 async function unpackBundle(): Promise<{ readonly root: string; readonly home: string }> {
@@ -55,8 +51,9 @@ async function killChild(child: ChildProcess): Promise<void> {
   await exit;
 }
 
-it('starts a master and a worker, and a submitted application computes the correct result', async () => {
-  const { home: javaHome, major } = javaInPath();
+it('starts a master and a worker, and a submitted application computes the correct result', async ({ skip }) => {
+  skip(!available.ok, available.ok ? '' : available.reason);
+  const javaHome = await condaJdk(JAVA);
   const { root, home } = await unpackBundle();
   const env = {
     PATH: process.env['PATH'],
@@ -66,7 +63,7 @@ it('starts a master and a worker, and a submitted application computes the corre
     SPARK_LOCAL_IP: HOST,
     SPARK_PUBLIC_DNS: HOST,
     SPARK_LOCAL_DIRS: join(root, 'local'),
-    JDK_JAVA_OPTIONS: spark13JavaOptions({ home: javaHome, major, version: String(major) }) ?? '',
+    JDK_JAVA_OPTIONS: spark13JavaOptions({ home: javaHome, major: JAVA, version: String(JAVA) }) ?? '',
   };
   const [port, web, workerPort, workerWeb] = await Promise.all(Array.from({ length: 4 }, () => freePort(HOST)));
   const url = `spark://${HOST}:${String(port)}`;
