@@ -55,7 +55,8 @@ producer.connect().then(async () => {
 /** Scripts that produce each line of their input to `ticks`. They print no error, unless a connection fails. */
 export const TICKERS: Readonly<Record<string, string>> = {
   java: '"$KAFKA/bin/kafka-console-producer.sh" --bootstrap-server "$BROKERS" --topic ticks --command-config "$FILE"',
-  kafkajs: 'node ticks.cjs',
+  // kafkajs sets a timer in the past whenever it is not throttled.
+  kafkajs: 'node --disable-warning=TimeoutNegativeWarning ticks.cjs',
   python: `python3 -c 'import os, runpy, sys, confluent_kafka
 producer = confluent_kafka.Producer(runpy.run_path(os.environ["FILE"])["settings"])
 for line in sys.stdin: producer.produce("ticks", line.strip()); producer.flush(5)'`,
