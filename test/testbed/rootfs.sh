@@ -35,7 +35,8 @@ packages=openssh-server,libfaketime
 case $name in
   bare) ;;
   java) packages+=,default-jre-headless ;;
-  python) packages+=,default-jre-headless,python3 ;;
+  # The Node binary that a suite copies to these hosts needs libatomic1.
+  python) packages+=,default-jre-headless,python3,libatomic1 ;;
   uutils) packages+=,rust-coreutils ;;
   systemd) packages+=,default-jre-headless,systemd-sysv,libpam-systemd,dbus-user-session,cron ;;
   sudo) packages+=,default-jre-headless,systemd-sysv,libpam-systemd,dbus-user-session,cron,sudo,sudo-rs ;;
