@@ -26,7 +26,7 @@ describe('the Node version', () => {
     const { status, stderr } = spawnSync(process.execPath, ['--import', pretend, join(ROOT, 'scripts/ensure.mjs')], { encoding: 'utf8' });
     expect([status, stderr]).toEqual([1, expect.stringContaining('Cannot build fams-ops with Node 26.9.0')]);
     const run = spawnSync(process.execPath, ['--import', pretend, join(ROOT, 'bin/run.js'), '--version'], { encoding: 'utf8' });
-    expect([run.status, run.stderr]).toEqual([2, expect.stringMatching(/needs Node 26\.10\.0 or later, but .* is 26\.9\.0/)]);
+    expect([run.status, run.stderr]).toEqual([1, expect.stringMatching(/needs Node 26\.10\.0 or later, but .* is 26\.9\.0/)]);
   });
 });
 
