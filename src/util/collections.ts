@@ -2,7 +2,7 @@ export const sumOf = <T>(items: readonly T[], valueOf: (item: T) => number): num
 
 export const sum = (numbers: readonly number[]): number => sumOf(numbers, (number) => number);
 
-/** Map.groupBy needs Node.js 21. */
+/** Unlike that of Map.groupBy, its type says that no group is empty. */
 export function groupBy<T, K>(items: readonly T[], keyOf: (item: T, index: number) => K): ReadonlyMap<K, readonly [T, ...T[]]> {
   const groups = new Map<K, [T, ...T[]]>();
   for (const [i, item] of items.entries()) {
