@@ -16,7 +16,7 @@ import type { openJournal } from './journal.js';
 import type { RollingRestartPacer } from './pacing.js';
 import type { ArchiveDistributor } from './relay.js';
 import type { tryJava } from '../hosts/java-trial.js';
-import type { readLastSnapshot } from './last-snapshot.js';
+import type { readLastSnapshot } from '../kafka/live.js';
 import type { Checkout } from '../plan/inventory-standing.js';
 import type { probeWrite } from '../hosts/write-probe.js';
 

@@ -5,6 +5,7 @@ export { metadataLogFilesAt } from './kraft/quorum/live/metadata-log.js';
 export { addressChangeSource } from './kraft/quorum/live/previous-addresses.js';
 export { writeVoterEndpoints } from './kraft/quorum/live/voter-endpoints.js';
 export { clientListenersSource, summarizeClientListeners } from './kraft/security/live/client-listeners.js';
+export { msBetweenLogTimes } from './live/broker-log-lines.js';
 export { createBrokerRuntime } from './live/broker.js';
 export { readGroupsWithOffsets, groupNameArgs, type GroupsWithOffsets } from './live/consumer-groups.js';
 export { diagnosticQueries, type DiagnosticQuery } from './live/diagnostics.js';
@@ -15,6 +16,7 @@ export {
   lostVoterIdentityReader,
   strandedObserversReader,
 } from './live/generations.js';
+export { readLastSnapshot } from './live/last-snapshot.js';
 export { readOffsetSamples, type OffsetSampleWindow } from './live/offset-samples.js';
 export { availableMemberHosts, quorumMembers } from './live/quorum.js';
 export {

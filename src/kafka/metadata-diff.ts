@@ -32,6 +32,8 @@ interface BrokerSnapshot {
 
 interface TopicSnapshot extends TopicChangeTimes {
   readonly name: string;
+  /** Releases before 0.11.0 record none, and Kafka 0.8 has none. */
+  readonly id?: string;
   readonly config: Readonly<Record<string, string>>;
   /** Indexed by partition number. */
   readonly replicas: readonly (readonly number[])[];
@@ -79,8 +81,9 @@ const untimedSnapshot = (metadata: ClusterMetadata, at: string): MetadataSnapsho
 });
 
 /** Leaves out the transient parts of a reassignment: its throttle, and the replicas that it removes. */
-const topicSnapshot = ({ name, config, partitions }: TopicState, times: TopicChangeTimes): TopicSnapshot => ({
+const topicSnapshot = ({ name, id, config, partitions }: TopicState, times: TopicChangeTimes): TopicSnapshot => ({
   name,
+  ...(id !== undefined && { id }),
   ...times,
   config: Object.fromEntries(Object.entries(config).filter(([key]) => !THROTTLED_REPLICAS_KEYS.includes(key))),
   replicas: partitions.map(({ target, replicas }) => target ?? replicas),
@@ -133,7 +136,17 @@ const iso = (ms: number): string => new Date(ms).toISOString();
 const topicZnode = (topic: string): string => `/brokers/topics/${topic}`;
 const znodeEvidence = (path: string): string => `timestamp of ${path} in ZooKeeper`;
 
+const isRecreated = (previous: TopicSnapshot, topic: TopicSnapshot): boolean =>
+  previous.created !== topic.created || (previous.id !== undefined && previous.id !== topic.id);
+
+/** The names of the topics that were deleted and created again between the two snapshots. */
+export function recreatedTopics(before: MetadataSnapshot, now: MetadataSnapshot): readonly string[] {
+  const previous = new Map(before.topics.map((topic) => [topic.name, topic]));
+  return now.topics.filter((topic) => isRecreated(previous.get(topic.name) ?? topic, topic)).map(({ name }) => name);
+}
+
 function topicChanges(previous: TopicSnapshot | undefined, topic: TopicSnapshot): readonly ClusterChange[] {
+  if (previous !== undefined && isRecreated(previous, topic)) return singleChange(`topic ${topic.name}`, 'recreated').changes;
   if (previous !== undefined) return [...configChanges(previous, topic), ...assignmentChanges(previous, topic)];
   return KAFKA_INTERNAL_TOPICS.has(topic.name) ? [] : singleChange(`topic ${topic.name}`, 'created').changes;
 }
@@ -208,8 +221,9 @@ function isSnapshot(value: unknown): value is MetadataSnapshot {
   );
 }
 
-const isTopicSnapshot = ({ name, created, assigned, configured, config, replicas }: JsonObject): boolean =>
+const isTopicSnapshot = ({ name, id = '', created, assigned, configured, config, replicas }: JsonObject): boolean =>
   isString(name) &&
+  isString(id) &&
   isTime(created) &&
   isTime(assigned) &&
   (configured === null || isTime(configured)) &&

@@ -76,6 +76,8 @@ export interface PartitionState {
 
 export interface TopicState {
   readonly name: string;
+  /** Absent on Kafka versions without topic ids. */
+  readonly id?: string;
   readonly partitions: readonly PartitionState[];
   readonly config: Readonly<Record<string, string>>;
   /** Configs inherited from the brokers. Limited to those that safety checks need, unless `withTopicDefaults` has added the rest. */
@@ -243,6 +245,8 @@ export interface GroupWithOffsets {
   readonly standalone?: StandaloneConsumerCommits | null;
   /** Set by `withApplicationState` on the group of an application that is known not to work. */
   readonly application?: GroupApplicationState;
+  /** Set by `withApplicationState`: the members of an application's group that are on none of its hosts. */
+  readonly outsiders?: readonly GroupMember[];
 }
 
 export interface CommittedPartitionOffset extends PartitionId {

@@ -5,7 +5,7 @@ import { recordRun } from '../apply/history.js';
 import { isLockHolderDead, currentProcessAsLockHolder } from '../apply/lock/holder.js';
 import { openJournal } from '../apply/journal.js';
 import { detectServiceFailure } from '../apply/service-watch.js';
-import { createAdmin } from '../kafka/live.js';
+import { createAdmin, readLastSnapshot } from '../kafka/live.js';
 import { runtimeOf } from '../registry/live.js';
 import { formatWarnings, loadInventory } from '../inventory/load.js';
 import type { Cluster, ComponentName, HostName } from '../model/cluster.js';
@@ -22,7 +22,6 @@ import { policyFor, requireHostsInInventory } from './scope.js';
 import { SoftwareSupply, type SoftwareBundles } from './software.js';
 import { systemClock } from '../util/clock.js';
 import { tryJava } from '../hosts/java-trial.js';
-import { readLastSnapshot } from '../apply/last-snapshot.js';
 import { readCheckout } from './checkout.js';
 import { probeWrite } from '../hosts/write-probe.js';
 

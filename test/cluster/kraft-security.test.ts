@@ -85,6 +85,11 @@ users: [{ name: shop, read: [orders] }]
     const [report] = await findings('kafka.logins');
     expect(report?.message).toMatch(/from 127\.[\d.]+ \(\d+ times: .*invalid credentials/);
     expect(Number(await shell(`grep -c 'Failed authentication' ${conf('../log/kafka.log')}`))).toBeLessThanOrEqual(30);
+    const statusAfterAttempt = async (): Promise<string | undefined> => {
+      await shell(`${attempt} >/dev/null 2>&1 || true`);
+      return (await findings('kafka.logins'))[0]?.status;
+    };
+    await expect.poll(statusAfterAttempt, { timeout: 180_000 }).toBe('warn');
   });
 
   it('reports a manually created user as a note, and lists it when the plaintext listener closes', async () => {

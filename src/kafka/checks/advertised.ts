@@ -4,12 +4,14 @@ import { pluralize, formatList } from '../../util/text.js';
 import { brokerAddress, brokerHosts } from '../../model/queries/instances.js';
 import { listenerReachabilitySource } from '../live/sources.js';
 
+const ALL = 'all';
+
 export const kafkaAdvertised = check({
   id: 'kafka.advertised',
   title: 'Advertised listeners are reachable from this machine',
   needs: { operatorReach: listenerReachabilitySource },
   of: 'kafka',
-  impact: { warn: 'unreachable-from-here' },
+  impact: ({ status, value }) => (status !== 'warn' ? null : value === ALL ? 'all-unreachable-from-here' : 'unreachable-from-here'),
   explain:
     'Clients connect to the address that each broker advertises. Unlike the other checks, which go through SSH, this check connects ' +
     'directly from this machine to each client listener (on Kafka 4: port 9093, 9092 or both, depending on "access:"). If a ' +
@@ -38,7 +40,12 @@ export const kafkaAdvertised = check({
     return [
       attributeToHostOutage(
         brokerHosts(ids, placed),
-        warn(CLUSTER_FINDING_TARGET, ids.length, `clients on this machine cannot reach ${names}`, fix),
+        warn(
+          CLUSTER_FINDING_TARGET,
+          unreachable.length === operatorReach.length ? ALL : ids.length,
+          `clients on this machine cannot reach ${names}`,
+          fix,
+        ),
       ),
     ];
   },

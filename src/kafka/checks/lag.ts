@@ -16,6 +16,8 @@ import { featureResourcesOf } from '../../model/feature-resources.js';
 import { partitionName } from '../../model/plan/replicas.js';
 import { groupBy, sumOf } from '../../util/collections.js';
 
+const SHARED = 'shared';
+
 export const kafkaLag = check({
   id: 'kafka.lag',
   title: 'Consumer lag is within limits',
@@ -23,12 +25,15 @@ export const kafkaLag = check({
   of: 'kafka',
   subject: 'applications',
   limits: { warnRecords: 100_000, stalledSeconds: DEFAULT_STALLED_SECONDS },
-  impact: { crit: 'records-missed', warn: 'group-behind' },
+  impact: ({ status, value }) => {
+    if (status === 'warn') return value === SHARED ? 'group-shared' : 'group-behind';
+    return status === 'crit' ? 'records-missed' : null;
+  },
   explain:
     'Compares the committed offset of each partition with its end offset, wherever the group stores its offsets. It is a warning when ' +
     'a partition has unread records but no assigned consumer, or when the lag of a group in one topic exceeds warnRecords. ' +
     'However small the lag, it is also a warning when a running consumer has left a record uncommitted for stalledSeconds without ' +
-    'advancing, when the group is in a rebalancing loop, or when it waits for a transaction that kafka.transactions reports. A ' +
+    'advancing, when the group is in a rebalancing loop, or when it waits for a transaction that kafka.transactions reports. So is a partition that was added and that an application does not read, or that a consumer on another machine takes from it. A ' +
     "committed offset below the log start offset is critical while the group has active consumers or an application's name, because retention has deleted " +
     'records that they did not read. Consumers commit periodically (on Kafka 0.8, once a minute by default), so some lag is normal. ' +
     'Groups named console-consumer-NUMBER are skipped. So are Kafka 0.8 groups that commit offsets without registering, unless the cluster has applications; ' +
@@ -158,6 +163,12 @@ function judgeTopic(
   const total = sumOf(partitions, lag);
   const deleted = judgeDeletedRecords(group, subscription, partitions);
   if (deleted !== null) return deleted;
+  const outsiders = (group.outsiders ?? []).filter(({ id }) => partitions.some(({ owner }) => owner === id));
+  if (outsiders.length > 0) {
+    const hosts = escapeInvisibleChars(formatList([...new Set(outsiders.map(({ host }) => host ?? ''))]));
+    const fix = remedy`Stop the consumer there, or give it another group.id; ${reads('fams-ops groups show', ...groupNameArgs(group.name))} names its client. To read those records again, stop the application and reset its group.`;
+    return warn(target, SHARED, `a consumer on ${hosts} has joined the group of the application, and gets some of its records`, fix);
+  }
   if (stall?.status === 'warn') {
     const isLagKnown = partitions.length > 0 && partitions.every((partition) => lagOf(partition) !== null);
     return {

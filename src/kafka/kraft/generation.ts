@@ -79,6 +79,7 @@ export const kafka4: KafkaGeneration = {
     'kafka.log-dirs',
     'kafka.logins',
     'kafka.oauth',
+    'kafka.records',
     'kafka.throttle',
     'kafka.transactions',
     'kafka.truncation',

@@ -34,6 +34,7 @@ import { kafkaIsr } from '../checks/isr.js';
 import { kafkaLeader } from '../checks/leader.js';
 import { kafkaMetadata } from '../checks/metadata.js';
 import { kafkaRegistered } from '../checks/registered.js';
+import { kafkaRecreated } from '../checks/recreated.js';
 import { kafkaTopics } from '../checks/topics.js';
 import { kafkaTruncation } from '../checks/truncation.js';
 import { kafkaVersion } from '../checks/version.js';
@@ -56,6 +57,7 @@ const CHECKS: readonly Check[] = [
   kafkaIsr,
   kafkaRoundTrip,
   kafkaTopics,
+  kafkaRecreated,
   kafkaReplication,
   kafkaTopicSettings,
   kafkaSettings,

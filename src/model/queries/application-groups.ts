@@ -3,7 +3,7 @@
 import { isObject, tryParseJson } from '../../util/json.js';
 import type { FactsByHost, HostFacts } from '../facts.js';
 import type { GroupApplicationState } from '../groups.js';
-import type { GroupWithOffsets } from '../observed.js';
+import type { GroupMember, GroupWithOffsets } from '../observed.js';
 import type { PlacedInstance, ResolvedCluster } from '../resolved.js';
 import { applicationComponentOf } from './applications.js';
 import { hasMembers } from './group-activity.js';
@@ -19,11 +19,27 @@ const LAUNCHER_METADATA = /^fams-ops:[^:]+:-?\d+$/;
 /** A process that has been up for this long is in no crash loop, even if its topic was idle. */
 const STEADY_MS = 120_000;
 
-/** Sets `application`. @param group with the metadata of its offsets */
+/** Sets `application` and `outsiders`. @param group with the metadata of its offsets */
 export function withApplicationState(group: GroupWithOffsets, services: ObservedServices): GroupWithOffsets {
   if (isScheduled(group, services)) return { ...group, application: 'scheduled' };
+  const outsiders = outsidersOf(group, services);
+  if (outsiders.length > 0) return { ...group, outsiders };
   const application = hasMembers(group) ? null : applicationStateOf(group, services);
   return application === null ? group : { ...group, application };
+}
+
+/** A host may connect from another address than the inventory has, so this needs a member that is recognized on each of them. */
+function outsidersOf({ name, members }: GroupWithOffsets, { resolved, facts }: ObservedServices): readonly GroupMember[] {
+  const namesByHost = resolved.instances
+    .filter(({ component }) => component === applicationComponentOf(name))
+    .map(({ host: { name: hostName, address } }) => {
+      const own = facts.get(hostName);
+      return [hostName, address, own?.hostname, ...(own?.names[address] ?? [])];
+    });
+  const located = (members ?? []).filter(({ host }) => host !== null);
+  const isOn = (names: readonly (string | undefined)[], { host }: GroupMember): boolean => names.includes(host ?? '');
+  const isRecognized = namesByHost.length > 0 && namesByHost.every((names) => located.some((member) => isOn(names, member)));
+  return isRecognized ? located.filter((member) => !namesByHost.some((names) => isOn(names, member))) : [];
 }
 
 /** A group that has members between two runs is somebody else's, unless it has the application's name. */

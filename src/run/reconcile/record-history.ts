@@ -5,6 +5,7 @@ import { medianHostTime } from '../../model/checks/cluster-clock.js';
 import type { ClusterChange } from '../../model/history.js';
 import type { ClusterMetadata } from '../../model/observed.js';
 import type { Action, ActionKind, ActionOfKind, Stage } from '../../model/plan/action.js';
+import type { ResolvedCluster } from '../../model/resolved.js';
 import { actionsToHistoryChanges } from '../../plan/changes.js';
 import { createRedactor, type Redactor } from '../redaction.js';
 import type { ClusterObservation } from '../observe.js';
@@ -73,7 +74,7 @@ export async function recordInHistory<R extends object>(
     const changed =
       [...done, ...pendingDeletions].some(({ kind }) => !HOST_LOCAL_ACTIONS.includes(kind)) ||
       (metadataBefore === null && done.some(({ kind }) => kind === 'service-start'));
-    const metadataAfter = changed ? await readMetadataSnapshot(run, observation, now(), known) : null;
+    const metadataAfter = changed ? await readMetadataSnapshot(run, observation.resolved, now(), known) : null;
     // Kafka deletes topics asynchronously, so record a pending deletion as this run's change if the topic is gone by now.
     const deleted = pendingDeletions.filter(({ topic }) => metadataAfter?.topics.every(({ name }) => name !== topic) === true);
     const changes = toChanges([...(outcome === 'done' ? done : withoutLastReboot(done)), ...deleted]);
@@ -104,11 +105,11 @@ export function redactChange({ of, what, from, to, ...rest }: ClusterChange, red
   return { of, what, ...(from !== undefined && { from: value(from) }), ...(to !== undefined && { to: value(to) }), ...rest };
 }
 
-async function readMetadataSnapshot(
+export async function readMetadataSnapshot(
   { cluster, connections, dependencies }: Run,
-  { resolved }: ClusterObservation,
+  resolved: ResolvedCluster,
   at: string,
-  known: ClusterMetadata | undefined,
+  known?: ClusterMetadata,
 ): Promise<MetadataSnapshot | null> {
   try {
     const metadata = known ?? (await dependencies.createAdmin(resolved, connections.live, METADATA_TIMEOUT_MS).metadata());

@@ -1,19 +1,8 @@
-import { BlockList, isIP } from 'node:net';
+import { isIP } from 'node:net';
 import { check, facts, okFindingWithAdvice, ok, warn, remedy, reads } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { Host } from '../../model/cluster.js';
-
-/** Networks that are not routed on the internet, including carrier-grade NAT and link-local ranges. */
-const PRIVATE_NETWORKS = new BlockList();
-for (const [network, bits] of [
-  ['10.0.0.0', 8],
-  ['100.64.0.0', 10],
-  ['127.0.0.0', 8],
-  ['169.254.0.0', 16],
-  ['172.16.0.0', 12],
-  ['192.168.0.0', 16],
-] as const)
-  PRIVATE_NETWORKS.addSubnet(network, bits);
+import { isPublicIpv4 } from '../../util/private-networks.js';
 
 export const hostPublic = check({
   id: 'host.public',
@@ -34,7 +23,7 @@ export const hostPublic = check({
 
 function judgeHost({ name, address }: Host, resolvedIps: readonly string[], hasClientList: boolean): Finding {
   const addresses = isIP(address) === 4 ? [address] : resolvedIps;
-  const publicIp = addresses.find((candidate) => isIP(candidate) === 4 && !PRIVATE_NETWORKS.check(candidate));
+  const publicIp = addresses.find(isPublicIpv4);
   if (publicIp === undefined) return ok(name, address, `${address} is not a public address`);
   const firewallFix = remedy`On the host, load the rules that ${reads('fams-ops firewall --limit', name)} prints, as root.`;
   if (hasClientList) {

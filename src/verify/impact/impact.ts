@@ -9,7 +9,12 @@ import { are, CLIENT_WORDINGS, isUrgentImpact, RISK_WORDINGS, WORKLOAD_WORDINGS,
 
 const MAX_CLAUSES = 3;
 
-const UNKNOWN_CLIENTS: readonly ImpactKind[] = ['clients-unknown', 'clients-unchecked', 'unreachable-from-here'];
+const UNKNOWN_CLIENTS: readonly ImpactKind[] = [
+  'clients-unknown',
+  'clients-unchecked',
+  'unreachable-from-here',
+  'all-unreachable-from-here',
+];
 
 const RISKS: readonly ImpactKind[] = ['no-spare', 'data-at-risk'];
 
@@ -19,7 +24,7 @@ const IMPLIED: Readonly<Partial<Record<ImpactKind, readonly ImpactKind[]>>> = {
   'writes-fail': ['test-writes-fail', 'group-behind', ...RISKS, ...UNKNOWN_CLIENTS],
   'test-writes-fail': UNKNOWN_CLIENTS,
   'broker-unusable': ['test-writes-fail', ...UNKNOWN_CLIENTS],
-  'clients-unknown': ['clients-unchecked', 'unreachable-from-here'],
+  'clients-unknown': ['clients-unchecked', 'unreachable-from-here', 'all-unreachable-from-here'],
   'connect-down': ['connector-failed', 'connector-behind', 'connector-unknown'],
   'standby-incomplete': ['standby-behind', 'standby-unknown'],
   'hot-list-stale': ['hot-list-unknown', 'hot-list-input'],
@@ -35,7 +40,7 @@ export function impactOf(reports: readonly CheckReport[], observation: Observati
   const workloads = clausesOf(WORKLOAD_WORDINGS, effects, situation);
   const [risk] = clausesOf(RISK_WORDINGS, effects, situation);
   const failing = [...clients, ...workloads, ...(clients.length > 0 && risk !== undefined ? [risk] : [])];
-  const shown = [...failing.slice(0, MAX_CLAUSES), ...(failing.length > MAX_CLAUSES ? ['more is affected'] : [])];
+  const shown = [...failing.slice(0, MAX_CLAUSES), ...(failing.length > MAX_CLAUSES ? ['more findings follow'] : [])];
   const notAffected = `clients are not affected${risk === undefined ? '' : `, but ${risk}`}`;
   const ofKafka = situation.isKafkaHealthy && risk === undefined ? 'Kafka is healthy' : `Kafka's other ${notAffected}`;
   const sentences = [

@@ -64,6 +64,7 @@ export const CLIENT_WORDINGS: Readonly<Record<ClientImpactKind, Wording>> = {
   'kafka-down': urgent(() => 'Kafka is down, so all reads and writes fail'),
   'writes-fail': urgent((targets) => `writes to ${topics(targets)} fail`),
   'test-writes-fail': urgent(() => 'test writes fail, so those of clients may fail too'),
+  'writes-rejected': urgent((targets) => `a producer's writes to ${topics(targets)} are rejected`),
   'topic-missing': urgent((targets) => `clients have lost ${topics(targets)}`),
   'records-unreadable': urgent((targets) => `consumers may fail on corrupt records in ${topics(targets)}`),
   'broker-unusable': urgent((targets) => `clients cannot use the broker on ${hosts(targets)}`),
@@ -71,11 +72,13 @@ export const CLIENT_WORDINGS: Readonly<Record<ClientImpactKind, Wording>> = {
   'no-quorum': urgent(() => 'the metadata quorum is lost'),
   'clients-unknown': urgent(() => 'whether clients are affected is unknown'),
   'clients-unchecked': minor(() => 'whether clients are affected was not checked'),
+  'all-unreachable-from-here': minor(() => 'clients on this machine cannot reach any broker'),
   'unreachable-from-here': minor(() => 'clients on this machine cannot reach every broker'),
   'writes-may-fail': minor((targets) => {
     const isOfBrokers = targets.some((target) => target === CLUSTER_FINDING_TARGET || target.includes('/'));
     return `the config of ${isOfBrokers ? 'the brokers' : topics(targets)} may reject some writes`;
   }),
+  'client-refused': minor((targets) => `a client at ${listOf(targets)} cannot log in`),
   'access-differs': minor(users('may be refused', 'may be refused')),
 };
 
@@ -89,12 +92,17 @@ export const WORKLOAD_WORDINGS: Readonly<Record<WorkloadImpactKind, Wording>> = 
   'application-stalled': urgent(applications('is stalled', 'are stalled')),
   'application-run-failed': urgent(applications('has failed in its last run', 'have failed in their last runs')),
   'application-denied': urgent(applications('is refused by Kafka', 'are refused by Kafka')),
+  'application-cannot-write': urgent(applications('fails to write records', 'fail to write records')),
+  'application-loses-state': urgent(applications('is losing its state', 'are losing their state')),
   'connect-down': urgent(() => 'Kafka Connect is down, so no connector runs'),
   'connector-failed': urgent(connectors('has failed', 'have failed')),
   'hot-list-stale': urgent(() => 'the hot list is not updated'),
   'records-missed': urgent(groups('has lost unread records', 'have lost unread records')),
+  'records-expire': urgent((targets) => `new records in ${topics(targets)} are deleted at once`),
   'standby-incomplete': urgent((targets) => `the standby is not kept up to date${inTopics(targets)}`),
   'records-lost': minor(() => 'committed records were lost earlier'),
+  'topic-recreated': minor((targets) => `the earlier records of ${topics(targets)} were deleted`),
+  'application-lacks-worker': minor(applications('has lost a worker process', 'have lost worker processes')),
   'application-unreachable': minor(applications('cannot be reached from other hosts', 'cannot be reached from other hosts')),
   'application-reduced': minor((targets) =>
     listOf(
@@ -113,6 +121,9 @@ export const WORKLOAD_WORDINGS: Readonly<Record<WorkloadImpactKind, Wording>> = 
   'connector-behind': minor(connectors('is not keeping up', 'are not keeping up')),
   'connector-skips': minor(connectors('skips records', 'skip records')),
   'standby-behind': minor((targets) => `the standby lags behind${inTopics(targets)}`),
+  'group-shared': urgent(
+    groups('loses records to a consumer outside its application', 'lose records to consumers outside their applications'),
+  ),
   'group-behind': minor(groups('lags behind', 'lag behind')),
   'application-unknown': minor(applications('is in an unknown state', 'are in an unknown state')),
   'connector-unknown': minor(connectors('is in an unknown state', 'are in an unknown state')),

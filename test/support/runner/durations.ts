@@ -122,6 +122,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/recovery': 90,
   'cluster/refusals': 60,
   'cluster/remedies': 500,
+  'cluster/silent-faults': 500,
   'cluster/single-broker': 100,
   'cluster/slow-uplink': 50,
   'cluster/soak': 1000,

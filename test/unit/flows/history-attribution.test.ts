@@ -51,6 +51,16 @@ describe('a change is matched with a run', () => {
     expect(externalAfter({ of: 'topic other', what: 'created', hosts: [] }, found)).toHaveLength(1);
   });
 
+  it('on Kafka 4, a topic with another id was created again, unless the earlier snapshot has no ids', () => {
+    const untimed = (id?: string): MetadataSnapshot => ({
+      ...baseline,
+      untimed: true,
+      topics: [{ ...topic, ...(id !== undefined && { id }) }],
+    });
+    expect(diffMetadataSnapshots(untimed('a'), untimed('b'))).toMatchObject([{ changes: [{ operation: 'recreated' }] }]);
+    expect([...diffMetadataSnapshots(untimed('a'), untimed('a')), ...diffMetadataSnapshots(untimed(), untimed('b'))]).toEqual([]);
+  });
+
   it('only if it changed the same config, not one with a similar name', () => {
     const change = { of: 'topic orders', what: 'retention.ms', to: '2', hosts: [] };
     expect(externalAfter(change, reconfigured)).toEqual(['delete.retention.ms']);

@@ -92,7 +92,8 @@ export async function restore(options: RestoreOptions, features: BackupFeatures)
   return withCommandRun({ command: 'restore', subject, installs: null, hostPolicy: SKIP_UNREACHABLE }, options, (run) =>
     restoreInto(backup, options, {
       observe: () => observeTarget(run, features),
-      underLock: (record, work) => applyAndRecordChange(run, record, async (locked) => work(await observeTarget(locked, features))),
+      underLock: (record, work) =>
+        applyAndRecordChange(run, { ...record, changesTopics: true }, async (locked) => work(await observeTarget(locked, features))),
     }),
   );
 }

@@ -8,7 +8,7 @@ import type { MemberContext } from './member/host-state.js';
 import { connectToPeer, isInPair, readPeer, memberContextOf, memberNameOf, type Peer } from './peer.js';
 import { createPairMember, pauseOf, waitOf } from './member/member.js';
 import { comparisonProgress } from './verify.js';
-import { applyAndRecordChange } from '../../../run/reconcile/recorded-change.js';
+import { applyAndRecordChange, type ChangeRecord } from '../../../run/reconcile/recorded-change.js';
 import { requireConfirmation } from '../../../run/confirm.js';
 import type { FlowOptions, Outcome } from '../../../run/options.js';
 import { withProgressMessage } from '../../../run/phase.js';
@@ -99,9 +99,10 @@ async function failOver(run: Run, first: MemberContext, peer: Peer, options: Fai
     'failover',
     mode === 'abort' ? `Keep ${plan.primary} as the primary?` : `Make ${plan.primary} the primary?`,
   );
-  const record = {
+  const record: ChangeRecord = {
     changes: [{ of: 'mirror', what: 'primary', to: `${plan.primary}, epoch ${plan.epoch}`, hosts: [] }],
     clockOffsetMs: medianHostTime(first.facts) - Date.now(),
+    changesTopics: true,
   };
   const apply = async (locked: FlowOptions): Promise<FailoverResult> => {
     locked.sink({ kind: 'run-begins', command: run.command, cluster: run.cluster.name, hosts: [], stages: [] });

@@ -20,6 +20,7 @@ const metadata = defineKafkaApiCall('Metadata', METADATA_REQUEST, {
   topics: structArray({
     errorCode: numberField,
     name: stringField,
+    topicId: stringField,
     partitions: structArray({
       errorCode: numberField,
       partitionIndex: numberField,
@@ -35,11 +36,13 @@ const metadata = defineKafkaApiCall('Metadata', METADATA_REQUEST, {
 export const readBrokerMetadata = (broker: BrokerClient): Promise<BrokerMetadata> => readTopicMetadata(broker, null);
 
 /** @param names null for all topics that the user may describe */
-export async function readTopicMetadata(broker: BrokerClient, names: readonly string[] | null): Promise<BrokerMetadata> {
-  const { brokers, topics } = await broker.send(metadata, {
-    topics: names?.map((name) => ({ name })) ?? null,
-    allowAutoTopicCreation: false,
-  });
+export const readTopicMetadata = async (broker: BrokerClient, names: readonly string[] | null): Promise<BrokerMetadata> =>
+  toBrokerMetadata(await requestMetadata(broker, names));
+
+const requestMetadata = (broker: BrokerClient, names: readonly string[] | null) =>
+  broker.send(metadata, { topics: names?.map((name) => ({ name })) ?? null, allowAutoTopicCreation: false });
+
+function toBrokerMetadata({ brokers, topics }: Awaited<ReturnType<typeof requestMetadata>>): BrokerMetadata {
   // Kafka's offline replicas include those on stopped brokers. Keep only the ones on running brokers.
   const running = new Set(brokers.map(({ nodeId }) => nodeId));
   const offlineOf = (replicas: readonly number[]): Pick<PartitionState, 'offline'> => {
@@ -143,12 +146,14 @@ const toConfigRecord = (configs: readonly { readonly name: string; readonly valu
 const NO_ELIGIBLE_LEADERS: ReadonlyMap<string, readonly number[]> = new Map();
 
 export async function readClusterMetadata(broker: BrokerClient, { leader, epoch }: Quorum): Promise<ClusterMetadata> {
-  const [{ brokers, topics }, reassignments, records, features] = await Promise.all([
-    readBrokerMetadata(broker),
+  const [response, reassignments, records, features] = await Promise.all([
+    requestMetadata(broker, null),
     readReassignments(broker),
     readThrottleUndoRecords(broker),
     readFeatures(broker),
   ]);
+  const { brokers, topics } = toBrokerMetadata(response);
+  const ids = new Map(response.topics.map(({ name, topicId }) => [name, { id: topicId }]));
   const throttled = records.find((record) => isThrottleRemovable(record, brokers));
   const names = topics.map(({ name }) => name);
   const settings = await readConfigs(broker, names);
@@ -161,7 +166,7 @@ export async function readClusterMetadata(broker: BrokerClient, { leader, epoch 
     topics: topics.flatMap(({ name, partitions }) => {
       const topicConfigs = settings.topics.get(name);
       if (topicConfigs === undefined) return [];
-      const topic = { name, ...topicConfigs };
+      const topic = { name, ...ids.get(name), ...topicConfigs };
       return [{ ...topic, partitions: partitions.map((state) => stateOf(topic, state, { reassignments, eligibleLeaders })) }];
     }),
     settings: settings.cluster,

@@ -11,6 +11,7 @@ import { kafkaListenerCertificate } from '../checks/listener-certificate.js';
 import { kafkaThrottle } from '../checks/throttle.js';
 import { kafkaClientListener } from '../checks/client-listener.js';
 import { kafkaLogins } from '../checks/logins.js';
+import { kafkaRecords } from '../checks/records.js';
 import { kafkaOAuth } from '../checks/oauth.js';
 import { kafkaLogDirs } from '../checks/log-dirs.js';
 import { kafkaTransactions } from '../checks/transactions.js';
@@ -71,6 +72,7 @@ export const createControllerRuntime = (reads: ControllerQueries): ComponentRunt
     kafkaUsers,
     kafkaClientListener,
     kafkaLogins,
+    kafkaRecords,
     kafkaOAuth,
     kafkaListenerCertificate,
     kafkaClientCertificates,

@@ -29,6 +29,7 @@ import { diagnoseGroup, type DiagnosisContext } from './diagnose.js';
 import { HISTORY_MS, readGroupHistories, type GroupHistory } from './history.js';
 import { readLagObservations, saveLagObservations, type LagObservation } from './observations.js';
 import { traceProgress } from './progress.js';
+import { findUnreadPartitions } from './unread-partitions.js';
 
 export interface StallInputs {
   readonly admin: GroupReader;
@@ -56,11 +57,15 @@ export async function readGroupsWithStalls(inputs: StallInputs, which: GroupSele
     // Between two rounds of a loop, a group that has never committed has no partitions at all.
     return partitions.length > 0 || group.partitions.length === 0 ? [{ ...group, partitions }] : [];
   });
-  const found = await findStalls(suspects, inputs);
+  const context = diagnosisContextOf(inputs);
+  const [found, unread] = await Promise.all([
+    findStalls(suspects, inputs, context),
+    mapInParallel(groups, PARALLEL_GROUPS, (group) => findUnreadPartitions(group, inputs, context)),
+  ]);
   return {
     missing,
-    groups: groups.map((group) => {
-      const stalls = found.get(group.name) ?? [];
+    groups: groups.map((group, i) => {
+      const stalls = [...(found.get(group.name) ?? []), ...(unread[i] ?? [])];
       return stalls.length === 0 ? group : { ...group, stalls };
     }),
   };
@@ -111,22 +116,21 @@ async function screenByRecordAge(
 const hasHistory = ({ type, partitions }: ConsumerGroup): boolean =>
   type === undefined ? partitions.some(({ storage }) => storage === KAFKA_COMPONENT) : type !== 'share';
 
+function diagnosisContextOf({ admin, resolved: { cluster }, now, readSamples }: StallInputs): DiagnosisContext {
+  let samples: Promise<OffsetSamples> | undefined;
+  return { ...stallLimitsOf(cluster, now), admin, thresholds: cluster.thresholds, samples: () => (samples ??= readSamples()) };
+}
+
 async function findStalls(
   suspects: readonly ConsumerGroup[],
   inputs: StallInputs,
+  context: DiagnosisContext,
 ): Promise<ReadonlyMap<string, readonly PartitionStall[]>> {
-  const { admin, metadata, resolved, now, stateDir } = inputs;
+  const { admin, metadata, now, stateDir } = inputs;
   const [histories, earlier] = await Promise.all([
     readGroupHistories(admin, metadata, suspects.filter(hasHistory), now),
     stateDir === undefined ? new Map<string, LagObservation>() : readLagObservations(stateDir),
   ]);
-  let samples: Promise<OffsetSamples> | undefined;
-  const context: DiagnosisContext = {
-    ...stallLimitsOf(resolved.cluster, now),
-    admin,
-    thresholds: resolved.cluster.thresholds,
-    samples: () => (samples ??= inputs.readSamples()),
-  };
   const observations = new Map<string, LagObservation>();
   const examine = async (group: ConsumerGroup): Promise<readonly PartitionStall[]> => {
     const read = histories.get(group.name);

@@ -8,7 +8,7 @@ import { groupNameArgs } from '../consumer-groups.js';
 export function stallRemedy({ name, type }: Pick<ConsumerGroup, 'name' | 'type'>, cause: StallCause): Remedy {
   switch (cause.kind) {
     case 'consumer':
-      return remedy`Check the log of the consumer, then fix or restart it: it may hang, fail on one record again and again, or never commit. ${reads('fams-ops groups show', ...groupNameArgs(name))} names its host and prints the record. If it commits this rarely by design, raise stalledSeconds of kafka.lag under "verify:" in the inventory.`;
+      return remedy`Check the log of the consumer, then fix or restart it: it may hang, fail on one record again and again, never commit, or not know of a partition that was added. ${reads('fams-ops groups show', ...groupNameArgs(name))} names its host and prints the record. If it commits this rarely by design, raise stalledSeconds of kafka.lag under "verify:" in the inventory.`;
     case 'rebalancing': {
       if (type === undefined)
         return remedy`Check the logs of the consumers. Usually they crash on one record, or pause for longer than zookeeper.session.timeout.ms.`;

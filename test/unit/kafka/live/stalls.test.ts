@@ -176,3 +176,18 @@ it('parses any record of __consumer_offsets without throwing', async () => {
   });
   await fc.assert(property, { seed: 1, numRuns: 300 });
 });
+
+it.each([
+  ['an application that commits long after its first record', 'consumer', ['app-g'], 600],
+  ['an application whose last commit is not much later', 'ok', ['app-g'], 100],
+  ['another client', 'ok', [], 600],
+] as const)('a partition without an offset, for %s: %s', async (_, outcome, applications, age) => {
+  const scene: Scene = {
+    ...standalone(5),
+    logs: [[1950], [age]],
+    offsets: [{ committed: 1, owner: null, committedAt: ago(5) }],
+    events: [],
+  };
+  const own = stallInputsOf(scene).resolved;
+  expect(await outcomeOf(scene, { resolved: { ...own, components: [...own.components, ...applications] } })).toBe(outcome);
+});

@@ -43,6 +43,16 @@ describe('kafka.logins', () => {
     expect(reportsOf(log)).toMatchObject([{ status: 'ok', value }]);
   });
 
+  it.each([
+    ['a password that is still refused', '10.0.0.9', PASSWORD, '00:01:50', 'warn'],
+    ['one that is no longer tried', '10.0.0.9', PASSWORD, '00:00:20', 'ok'],
+    ['failed handshakes', '10.0.0.9', TLS, '00:01:50', 'ok'],
+    ['a public address', '203.0.113.9', PASSWORD, '00:01:50', 'ok'],
+  ])('judges %s', (_, client, reason, last, status) => {
+    const log = [...lines(4, client, reason), ...lines(1, client, reason, `2027-01-01 ${last}`)];
+    expect(reportsOf(log)).toMatchObject([{ status, target: status === 'warn' ? client : 'cluster' }]);
+  });
+
   it('is unknown if the log cannot be read', () => {
     expect(reportsOf(null).map(({ status }) => status)).toContain('unknown');
   });
