@@ -1,9 +1,10 @@
-// A running consumer whose topic does not exist, and a stopped one whose records are deleted. Their own logs judge.
-import { expect, it } from 'vitest';
+// A consumer whose topic does not exist, whose records are deleted or that misses a partition, and a producer whose writes fail.
+import { expect, it, onTestFinished } from 'vitest';
 import { MAILER, PROGRAMS_INVENTORY, PROGRAMS_USER, writePythonConsumer } from '../support/applications/programs.js';
 import { writeBesideInventory } from '../support/applications/totals.js';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { adminFlags } from '../support/clients/kafka-4-client.js';
 import { BASE } from '../support/faults/faults.js';
 
 const POLL = { timeout: 180_000, interval: 2000 };
@@ -29,14 +30,29 @@ KAFKA_HEAP_OPTS=-Xmx64m exec /home/fams/kafka_2.13-*/bin/kafka-console-consumer.
   --command-config "$FAMS_OPS_KAFKA_PROPERTIES" --topic refunds --group etl-java
 `;
 
+/** It reads the partitions that it finds at its start, and writes a record without a key ten times a second. */
+const PINNED_PROGRAM = `import json, os
+from confluent_kafka import Consumer, Producer, TopicPartition
+
+kafka = json.load(open(os.environ["FAMS_OPS_KAFKA_CONFIG"]))
+producer = Producer(kafka)
+consumer = Consumer({**kafka, "group.id": "pinned", "auto.offset.reset": "earliest", "auto.commit.interval.ms": 1000})
+consumer.assign([TopicPartition("orders", number) for number in consumer.list_topics("orders").topics["orders"].partitions])
+while True:
+    consumer.poll(0.1)
+    producer.produce("copies", "x" * 200, on_delivery=lambda error, _: error and print(error))
+    producer.flush()
+`;
+
 describeCluster(
   'a consumer that misses records',
   { hosts: 1, rootfs: 'python', generation: KAFKA_4, inventory: PROGRAMS_INVENTORY, timeout: 900_000 },
-  ({ fams, kcat, faults }) => {
+  ({ bed, fams, kcat, faults }) => {
     const users = [{ ...PROGRAMS_USER, read: ['refunds'] }];
     const refunder = { ...MAILER, name: 'refunder' };
     const log = (): Promise<string> => faults.run(1, ['cat', `${BASE}/log/app-refunder.log`]);
     const verify = async (...args: readonly string[]) => (await fams.run('verify', ...args)).result;
+    const headline = async (): Promise<string> => (await verify('--fast')).impact.headline;
 
     it('is reported while its topic does not exist', async () => {
       await writePythonConsumer(fams);
@@ -77,6 +93,68 @@ describeCluster(
       await fams.succeed('groups', 'reset', '--topic', 'refunds', '--to', '+0', 'refunder', '--yes');
       await fams.succeed('start', 'refunder');
       await expect.poll(log, POLL).toContain('read kept');
+    });
+
+    it('is reported while a consumer on another machine takes its partition', async () => {
+      const outsider = bed.spawnOperator([
+        'kcat',
+        '-b',
+        `${bed.address(1)}:9094`,
+        ...adminFlags(bed),
+        '-X',
+        'client.id=a-laptop',
+        '-G',
+        'refunder',
+        'refunds',
+      ]);
+      onTestFinished(() => void outsider.kill());
+      await expect.poll(headline, POLL).toMatch(/^consumer group refunder loses records to a consumer outside its application/);
+      outsider.kill();
+      await expect.poll(headline, POLL).not.toContain('outside');
+    });
+
+    const declarePinned = (partitions: number, config = {}): Promise<void> =>
+      fams.writeInventory({
+        topics: [
+          { name: 'orders', partitions },
+          { name: 'copies', partitions: 1, config },
+        ],
+        applications: [{ ...MAILER, name: 'pinned' }],
+        verify: {
+          'kafka.lag': { stalledSeconds: 10 },
+          'kafka.records': { rejectedSeconds: 10 },
+          'application.access': { recentSeconds: 10 },
+        },
+      });
+
+    it('is reported while it does not read a partition that was added', async () => {
+      await fams.succeed('stop', 'refunder');
+      await fams.succeed('groups', 'delete', 'refunder', '--yes');
+      writeBesideInventory(fams, MAILER.file, PINNED_PROGRAM);
+      await declarePinned(1);
+      await fams.succeedDespite(['host.deployments'], 'provision', '--yes');
+      await fams.succeed('launch', '--yes');
+      await declarePinned(2);
+      await fams.succeed('provision', '--yes');
+      const headlineUnderTraffic = async (): Promise<string> => {
+        for (const partition of ['0', '1']) await kcat.produceKeyed('orders', ['a:b'], '-p', partition);
+        return headline();
+      };
+      await expect.poll(headlineUnderTraffic, POLL).toMatch(/^consumer group pinned lags behind/);
+      await fams.succeed('restart', 'pinned');
+      await expect.poll(headlineUnderTraffic, POLL).toBe('the cluster is healthy.');
+    });
+
+    it.each([
+      [{ 'cleanup.policy': 'compact' }, "a producer's writes to copies are rejected"],
+      [{ 'max.message.bytes': 100 }, 'application pinned fails to write records'],
+    ])('is reported while %j makes its writes fail', async (config, impact) => {
+      await declarePinned(2, config);
+      await fams.succeed('provision', '--yes');
+      await expect.poll(headline, POLL).toContain(impact);
+      await declarePinned(2);
+      await fams.succeed('provision', '--yes');
+      await fams.healthy();
     });
   },
 );

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { expectExactTotals, TOTALS, TOTALS_INVENTORY, TOTALS_SCRIPT, writeBesideInventory } from '../support/applications/totals.js';
 import { describeCluster } from '../support/bed/cluster-fixture.js';
 import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { BASE } from '../support/faults/faults.js';
 
 const BUSY_QUERY = `
 (spark.readStream.format("rate").load().writeStream.format("noop").trigger(processingTime="5 seconds")
@@ -28,7 +29,7 @@ spark.streams.awaitAnyTermination()
 
 const options = { hosts: 1, rootfs: 'python', generation: KAFKA_4, inventory: TOTALS_INVENTORY, timeout: 600_000 } as const;
 
-describeCluster('an application with two queries', options, ({ fams, kcat }) => {
+describeCluster('an application with two queries', options, ({ fams, kcat, faults }) => {
   const application = async () => (await fams.succeed('applications')).result.applications[0];
 
   it('goes back to the previous version if the idle query fails at its first record', async () => {
@@ -52,6 +53,20 @@ describeCluster('an application with two queries', options, ({ fams, kcat }) => 
     expect(verify?.checks.filter(({ status }) => status === 'warn').map(({ message }) => message)).toEqual([
       expect.stringMatching(/^no query uses the state in .*\/totals\/totals\//),
     ]);
+  });
+
+  it('is held while the state of the idle query is missing', async () => {
+    const state = `${BASE}/checkpoints/totals/totals-v2/state`;
+    await expectExactTotals(kcat);
+    const record = (): Promise<string> => faults.run(1, ['cat', `${BASE}/checkpoints/totals/fams-ops.properties`]);
+    await expect.poll(record, { timeout: 60_000 }).toMatch(/totals-v2.*hasState/);
+    await faults.run(1, ['mv', state, '/tmp/state']);
+    await expect
+      .poll(application, { timeout: 240_000 })
+      .toMatchObject({ state: 'held', reason: expect.stringContaining('lost the state') });
+    await faults.run(1, ['mv', '-T', '/tmp/state', state]);
+    await fams.run('restart', 'totals');
+    await expectExactTotals(kcat);
   });
 
   it('launches real-time, continuous and waiting queries, and a restart repeats no real-time batch', async () => {

@@ -204,6 +204,7 @@ function withReducedApplications(
     // An instance that has crashed recently may well be serving.
     const isLost = effect.kind.startsWith('application-') && effect.kind !== 'application-unstable';
     const isReduced = isLost && working.length > 0 && working.length < own.length;
-    return isReduced ? { kind: 'application-reduced', target: `${working.length} of ${own.length}/${component}` } : effect;
+    const bound = effect.kind === 'application-unknown' ? 'at least ' : '';
+    return isReduced ? { kind: 'application-reduced', target: `${bound}${working.length} of ${own.length}/${component}` } : effect;
   });
 }

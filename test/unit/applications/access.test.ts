@@ -94,6 +94,17 @@ it('suggests a prefix for a name that the client generates', () => {
 });
 
 it.each<[string, readonly string[], readonly string[]]>([
+  ['librdkafka', ['KafkaError{code=MSG_SIZE_TOO_LARGE,val=10}', 'KafkaError{code=_MSG_TIMED_OUT,val=-192}'], ['too-large', 'timed-out']],
+  ['Java', ['RecordTooLargeException: The request', 'TimeoutException: Expiring 3 record(s) for a-0'], ['too-large', 'timed-out']],
+  ['an earlier process', ['MessageSizeTooLargeError', 'fams-ops: starting the application'], []],
+  ['a web server', ['413 Request Entity Too Large', 'upstream timed out'], []],
+])('finds the failed writes in the log of %s', (_, lines, causes) => {
+  const logged = lines.map((line) => `app-totals write 1970-01-01T00:01:00.000Z ${line}`);
+  const { outputs } = parseOutputs(['now 90', 'app-totals age 20', ...logged].join('\n'));
+  expect(outputs.get('totals')).toMatchObject({ failedWrites: causes.map((cause) => ({ cause, ageMs: 30_000 })), lines: [] });
+});
+
+it.each<[string, readonly string[], readonly string[]]>([
   ['librdkafka', ['str="Subscribed topic not available: order: Broker: Unknown topic or partition"'], ['order']],
   ['Java', ['correlation id 3 : {a.b=UNKNOWN_TOPIC_OR_PARTITION, c=LEADER_NOT_AVAILABLE, d-1=UNKNOWN_TOPIC_OR_PARTITION}'], ['a.b', 'd-1']],
   ['kafka-python', ['ERROR:kafka.cluster:Topic order not found in cluster metadata'], ['order']],

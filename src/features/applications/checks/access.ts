@@ -2,11 +2,11 @@
 import { metadata } from '../../../kafka/live.js';
 import type { Finding } from '../../../model/check.js';
 import { check, conditional, crit, defineClusterDataSource, facts, ok, ops, remedy, warn } from '../../../model/checks/check.js';
-import type { HostName } from '../../../model/cluster.js';
+import type { Cluster, HostName } from '../../../model/cluster.js';
 import { ANY_APPLICATION, isApplication } from '../../../model/queries/applications.js';
 import { formatList } from '../../../util/text.js';
 import { ACCESS_READ_MS, readOutputs, readRefusals } from '../live/access.js';
-import { findAccessProblem, isStreamsTopic, type AccessEvidence } from '../model/access.js';
+import { findAccessProblem, isStreamsTopic, type AccessEvidence, type FailedWrite } from '../model/access.js';
 import { deployedApplicationsOf } from '../plan/deployed.js';
 
 interface HostEvidence extends AccessEvidence {
@@ -39,12 +39,17 @@ export const applicationAccess = check({
   title: 'Applications can use Kafka',
   of: ANY_APPLICATION,
   needs: { facts, evidence: accessSource },
-  impact: ({ status, value }) => (status === 'crit' ? 'application-denied' : value === 'missing-topic' ? 'application-lacks-topic' : null),
+  limits: { recentSeconds: 120 },
+  impact: ({ status, value }) => {
+    if (status === 'crit') return 'application-denied';
+    if (value === 'too-large' || value === 'timed-out') return 'application-cannot-write';
+    return value === 'missing-topic' ? 'application-lacks-topic' : null;
+  },
   explain:
     "Searches the end of Kafka's logs, and of the application's own. It is critical if an application was denied a group, a " +
     'topic or a transactional id that its user lacks, connects without TLS, or has a client that is too old. It warns if the application connects to an address such as ' +
-    'localhost:9092, logs that a topic is unknown which still does not exist, or has not been restarted since a denial that the inventory has fixed.',
-  judge: ({ facts, evidence }, resolved, placed) =>
+    'localhost:9092, logs that a topic is unknown which still does not exist, has logged within recentSeconds that a record was too large or has timed out under a quota, or has not been restarted since a denial that the inventory has fixed.',
+  judge: ({ facts, evidence }, resolved, placed, limits) =>
     deployedApplicationsOf({ ...resolved, placed }, facts).flatMap(({ application, placed: { instance }, service, state }) => {
       const { host, component } = instance;
       const target = `${host.name}/${component}`;
@@ -54,7 +59,14 @@ export const applicationAccess = check({
       if ((service?.state !== 'running' && service?.isFinished !== true) || state?.state === 'held')
         return ok(target, null, 'is not using Kafka');
       const problem = findAccessProblem({ application, cluster: resolved.cluster, host }, ofHost);
-      if (problem === null) return judgeTopics(target, application.name, ofHost) ?? ok(target, null, 'no broker has refused it');
+      const failedWrites = ofHost.outputs.get(application.name)?.failedWrites.filter(({ ageMs }) => ageMs <= limits.recentSeconds * 1000);
+      const user = resolved.cluster.users.find(({ name }) => name === application.user);
+      if (problem === null)
+        return (
+          judgeTopics(target, application.name, ofHost) ??
+          judgeWrites(target, failedWrites ?? [], user) ??
+          ok(target, null, 'no broker has refused it')
+        );
       return (problem.kind === 'was-denied' || problem.kind === 'wrong-address' ? warn : crit)(
         target,
         problem.kind,
@@ -73,4 +85,15 @@ function judgeTopics(target: string, name: string, { outputs, existingTopics }: 
   const message = `uses the ${missing.length === 1 ? 'topic' : 'topics'} ${formatList(missing)}, which Kafka does not have`;
   const fix = remedy`If a name is misspelt, correct it and run ${conditional(ops.launch)}. Otherwise add it to topics in the inventory, and run ${conditional(ops.provision)}.`;
   return warn(target, 'missing-topic', message, fix);
+}
+
+/** Without a quota, a timeout follows from an outage, which other checks report. */
+function judgeWrites(target: string, failed: readonly FailedWrite[], user: Cluster['users'][number] | undefined): Finding | null {
+  if (failed.some(({ cause }) => cause === 'too-large')) {
+    const fix = remedy`Send smaller records, or raise max.message.bytes of the topic in the inventory and run ${conditional(ops.provision)}. The producer has a limit of its own, too.`;
+    return warn(target, 'too-large', 'logs that its records are too large, so they are not in Kafka', fix);
+  }
+  if (failed.length === 0 || user?.quota === undefined) return null;
+  const fix = remedy`Unless Kafka was down, raise the quota of the user ${user.name} and run ${conditional(ops.provision)}, or make the program send less.`;
+  return warn(target, 'timed-out', 'logs that its records have timed out, as they do above its quota', fix);
 }

@@ -10,6 +10,8 @@ export function impactOfState({ status, value }: FindingOutcome): ImpactKind | n
   }
   if (value === 'overdue') return 'application-late';
   if (value === 'ended') return 'application-ended';
+  if (value === 'lost-worker') return 'application-lacks-worker';
+  if (value === 'deleted-file') return 'application-loses-state';
   if (value === 'suspended') return 'application-stalled';
   if (value === 'elsewhere') return 'application-elsewhere';
   if (value === 'absent') return 'application-absent';

@@ -7,7 +7,6 @@ import {
   conditional,
   crit,
   facts,
-  NO_REMEDY,
   ok,
   ops,
   remedy,
@@ -17,33 +16,31 @@ import {
 } from '../../../model/checks/check.js';
 import type { Cluster } from '../../../model/cluster.js';
 import { applicationsAfterFailover } from '../plan/hooks.js';
-import type { FactsByHost, HostFacts, ServiceFacts } from '../../../model/facts.js';
+import type { FactsByHost } from '../../../model/facts.js';
 import { ANY_APPLICATION } from '../../../model/queries/applications.js';
 import { ageByHostClockMs } from '../../streaming/index.js';
 import { formatSecondsOrMinutes } from '../../../model/queries/transactions.js';
 import { readProperties } from '../../../service-files/formats/properties-parser.js';
 import { formatList, pluralize } from '../../../util/text.js';
 import { deletedRecordsRemedy, failingBatchRemedy, holdRemedy } from '../model/remedies.js';
-import { parseApplicationState, textOnHost, type ApplicationState, type QueryState } from '../model/state.js';
+import { parseApplicationState, textOnHost, type ApplicationState } from '../model/state.js';
 import { deployedApplicationsOf, stampOn, type DeployedApplication } from '../plan/deployed.js';
 import { impactOfState } from './impact.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { isCrashLooping, FAST_LOOP_SECONDS } from '../../../model/queries/crash-loops.js';
-import { isTemporary } from '../model/places.js';
+import { observed, type Observed } from './observed.js';
+import { applicationProgress } from './progress.js';
 import { judgeSchedule } from './schedule.js';
 import { hasInstances, hostsOf, mayFinish } from '../model/settings.js';
 
-const STATE_LIMITS = { crashLoopRestarts: 3, steadySeconds: 120, silentSeconds: 60, overdueSeconds: 60, unreadySeconds: 10 };
-const PROGRESS_LIMITS = { critSeconds: 120 };
-
-type Observed = DeployedApplication & { readonly host: HostFacts; readonly service: ServiceFacts; readonly target: string };
-
-const observed = (deployed: readonly DeployedApplication[]): readonly Observed[] =>
-  deployed.flatMap(({ host, service, ...rest }) =>
-    host === undefined || service === undefined
-      ? []
-      : [{ ...rest, host, service, target: `${host.host}/${rest.placed.instance.component}` }],
-  );
+const STATE_LIMITS = {
+  crashLoopRestarts: 3,
+  steadySeconds: 120,
+  silentSeconds: 60,
+  overdueSeconds: 60,
+  unreadySeconds: 10,
+  lostWorkerSeconds: 15,
+};
 
 const applicationState = check({
   id: 'application.state',
@@ -56,7 +53,7 @@ const applicationState = check({
     'Checks that each application of the inventory is running or has finished. It is critical if its host has lost it, or if it is in a crash loop ' +
     '(crashLoopRestarts restarts, and up for less than steadySeconds, or than twice its last run of up to ten minutes), has not reported its state for silentSeconds, or is held back ' +
     'because its checkpoint is missing or does not fit the cluster, or because it has filled the disk of a broker. With ready, it is critical if ' +
-    'the probe has failed for unreadySeconds. It warns if a program without Spark and without restart has exited with 0 and has ever run for a minute, if an update is unfinished, or has failed, so that an earlier version runs, ' +
+    'the probe has failed for unreadySeconds. It warns if a program without Spark and without restart has exited with 0 after an exception or has ever run for a minute, if it has lacked one of the worker processes that it started with for lostWorkerSeconds, if a file of its state was deleted while it has it open, if an update is unfinished, or has failed, so that an earlier version runs, ' +
     'and if a failover or a restore has left the application to "fams-ops launch". On a standby, and before the first launch of a new ' +
     'cluster, the check is skipped. With every, a failed run is critical. A run that is overdueSeconds late is a warning, and critical ' +
     'after another interval.',
@@ -141,9 +138,13 @@ function judgeFinished({ application, host, paths, target }: Observed): Finding 
     return warn(target, 'finished', 'has exited with 0 while its background processes were running, so they were stopped', fix);
   }
   // A consumer in a pipeline, or one that catches every error, also exits with 0. A restart could make an import run twice.
-  if (last?.hasRunLong === true && application.isMeantToEnd !== true) {
+  const doubt =
+    last?.lastException === undefined
+      ? last?.hasRunLong === true && 'it used to keep running'
+      : `its output ends with ${last.lastException}`;
+  if (doubt !== false && application.isMeantToEnd !== true) {
     const fix = remedy`If it should keep running, give it restart: always and run ${conditional(ops.launch)}. If it is meant to end, give it restart: on-failure, which does not run it again.`;
-    return warn(target, 'ended', 'has exited with 0 and is not restarted, although it used to keep running', fix);
+    return warn(target, 'ended', `has exited with 0 and is not restarted, although ${doubt}`, fix);
   }
   return ok(target, 'finished', 'has finished with exit code 0');
 }
@@ -173,12 +174,7 @@ function judgeProcess(one: Observed, limits: typeof STATE_LIMITS): Finding {
     return warn(target, 'rolled-back', `runs an earlier version, because the last update has failed: ${rejection.summary}`, fix);
   }
   if (state?.state !== 'running')
-    return warn(
-      target,
-      state?.state ?? 'starting',
-      `is ${state?.state ?? 'starting'}${state?.unreadyMs === undefined ? '' : `: ${state.reason ?? ''}`}`,
-      logs,
-    );
+    return warn(target, state?.state ?? 'starting', `is ${state?.state ?? 'starting'}${startDetailOf(one)}`, logs);
   if (isUpdating)
     return warn(
       target,
@@ -188,11 +184,25 @@ function judgeProcess(one: Observed, limits: typeof STATE_LIMITS): Finding {
     );
   if (state.reason !== undefined)
     return warn(target, state.cause === undefined ? 'suspended' : 'running', `is running, but ${state.reason}`, logs);
+  if (state.deletedFile !== undefined) {
+    const fix = remedy`Its content ends with the process, so first copy it back from /proc/PID/fd on ${host.host} if you need it, and run ${conditional(ops.restart(component, host.host))}. If it is no state, write it to the temporary directory, or set state: cache.`;
+    return warn(target, 'deleted-file', `is writing to ${state.deletedFile}, which has been deleted`, fix);
+  }
+  if (state.lostWorkers !== undefined && state.lostWorkers.ms >= limits.lostWorkerSeconds * 1000 && application.isMeantToEnd !== true) {
+    const message = `has been running without ${state.lostWorkers.count} of the processes that it started with for ${formatSecondsOrMinutes(state.lostWorkers.ms)}`;
+    const fix = remedy`${restartRemedy(component, host.host)} To have that done for you, make it exit when a worker does. If that process is meant to end, raise lostWorkerSeconds of application.state.`;
+    return warn(target, 'lost-worker', message, fix);
+  }
   return knowsNoBroker(one)
     ? asDrift(
         warn(target, 'old-brokers', "is running, but has none of the brokers' addresses in the inventory", remedy`Run ${ops.launch}.`),
       )
     : ok(target, 'running', 'is running');
+}
+
+function startDetailOf({ state, service }: Observed): string {
+  if (state?.unreadyMs !== undefined) return `: ${state.reason ?? ''}`;
+  return service.restarts > 0 && service.lastExit !== undefined ? ` again: ${service.lastExit}` : '';
 }
 
 /** On a full disk, the launcher cannot write its state, but the program may well be working. */
@@ -214,72 +224,6 @@ function knowsNoBroker({ placed, host, paths }: Observed): boolean {
   const installed = brokersIn(textOnHost(host, path));
   const planned = brokersIn(placed.layout.files.find((file) => file.path === path)?.text);
   return installed.length > 0 && !installed.some((broker) => planned.includes(broker));
-}
-
-const UNUSED_CHECKPOINT_REMEDY = remedy`If a query should, correct its checkpointLocation and run ${conditional(ops.launch)}. Otherwise delete the files of that query, unless another application has taken them over.`;
-
-const applicationProgress = check({
-  id: 'application.progress',
-  title: 'Streaming queries make progress',
-  of: ANY_APPLICATION,
-  needs: { facts },
-  limits: PROGRESS_LIMITS,
-  impact: { crit: 'application-stalled' },
-  explain:
-    'Checks the structured streaming queries of each application. It is critical if records have been waiting for critSeconds, on top ' +
-    'of the trigger interval, any maxTriggerDelay and twice the last batch time, without a batch being committed. It warns of a query that starts ' +
-    'over at every restart, as a console or memory sink without checkpointLocation does, of a checkpoint in a temporary directory, and of state that no query uses any more. ' +
-    'A DStream or a plain program has no such query; kafka.lag covers its ' +
-    'consumer group.',
-  judge: ({ facts }, resolved, placed, limits) =>
-    observed(deployedApplicationsOf({ ...resolved, placed }, facts)).map((one) => {
-      if (one.state === null && one.service.state === 'running' && one.schedule === null)
-        return unknown(one.target, 'has not reported its queries', NO_REMEDY);
-      const findings = (one.state?.queries ?? []).map((query) => judgeQuery(query, one, limits));
-      const problem = findings.find(({ status }) => status === 'crit') ?? findings.find(({ status }) => status === 'warn');
-      const unused = one.state?.state === 'running' ? one.state.unusedCheckpoint : undefined;
-      if (unused !== undefined && problem?.status !== 'crit')
-        return warn(one.target, null, `no query uses the state in ${unused} any more`, UNUSED_CHECKPOINT_REMEDY);
-      if (findings.length === 0) return ok(one.target, null, 'no structured query is running');
-      return problem ?? ok(one.target, findings[0]?.value ?? null, findings.map(({ message }) => message).join('; '));
-    }),
-});
-
-function judgeQuery(query: QueryState, { placed, paths, host, target }: Observed, limits: typeof PROGRESS_LIMITS): Finding {
-  const { name, batchId, intervalMs, maxDelayMs = 0, batchMs = 0, lag = null, waitingSince } = query;
-  const waitingMs = waitingSince === undefined ? 0 : ageByHostClockMs(waitingSince, host);
-  const records = lag === null ? 'records' : pluralize(lag, 'record');
-  if (waitingMs > limits.critSeconds * 1000 + intervalMs + maxDelayMs + 2 * batchMs) {
-    const message = `${name} has committed no batch for ${formatSecondsOrMinutes(waitingMs)}, with ${records} waiting`;
-    return crit(target, lag, message, restartRemedy(placed.instance.component, host.host));
-  }
-  if (query.skipped !== undefined) {
-    const fix = remedy`Raise the retention of its input, or remove the option failOnDataLoss=false. This warning ends with ${conditional(ops.restart(placed.instance.component))}.`;
-    return warn(
-      target,
-      lag,
-      `${name} has skipped up to ${pluralize(query.skipped, 'record')} that Kafka deleted while it was stopped`,
-      fix,
-    );
-  }
-  if (query.hasTemporaryCheckpoint === true) {
-    const fix = remedy`Set its option checkpointLocation to FAMS_OPS_CHECKPOINT, or to a directory in it, then run ${conditional(ops.launch)}.`;
-    return warn(target, lag, `${name} has a temporary checkpoint, so it loses its position at every restart`, fix);
-  }
-  if (query.checkpoint !== undefined && isTemporary(query.checkpoint, paths)) {
-    const fix = remedy`Run ${ops.launch}, which moves it into FAMS_OPS_CHECKPOINT.`;
-    return warn(
-      target,
-      lag,
-      `${name} has its checkpoint in ${query.checkpoint}, a temporary directory that a reboot or a cleanup empties`,
-      fix,
-    );
-  }
-  return ok(
-    target,
-    lag,
-    `${name} ${batchId < 0 ? 'has had no batch yet' : `has committed batch ${batchId}`}${lag === null ? '' : `, lag ${lag}`}`,
-  );
 }
 
 export const applicationChecks: readonly Check[] = [applicationState, applicationProgress];

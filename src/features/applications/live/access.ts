@@ -10,11 +10,13 @@ import {
   type AccessEvidence,
   type AccessProblem,
   type Denial,
+  type FailedWrite,
   type HostOutputs,
   type Refusals,
 } from '../model/access.js';
 import { findApplication } from '../model/settings.js';
 import { clientPortKey, CONTROLLER } from '../../../kafka/index.js';
+import { msBetweenLogTimes } from '../../../kafka/live.js';
 
 export const ACCESS_READ_MS = 20_000;
 
@@ -33,8 +35,15 @@ const UNKNOWN_TOPIC =
 const unknownTopicsIn = (line: string): readonly string[] =>
   [...line.matchAll(UNKNOWN_TOPIC)].flatMap(([, java, librdkafka, other]) => java ?? librdkafka ?? other ?? []);
 
-/** Both times are local to the host, so their difference needs no zone. */
-const toMs = (time: string): number => Date.parse(`${time.replace(' ', 'T')}Z`);
+/** What Java's client, librdkafka, kafkajs and the Python clients report when they give a record up. */
+const TOO_LARGE = /RecordTooLargeException|MessageSizeTooLarge|M(SG_SIZE|ESSAGE)_TOO_LARGE|Message size too large/;
+const TIMED_OUT = /Expiring \d+ record|_MSG_TIMED_OUT|Local: Message timed out/;
+
+function failedWritesIn(line: string, nowMs: number): readonly FailedWrite[] {
+  const ageMs = nowMs - Date.parse(line.slice(0, line.indexOf(' ')));
+  if (TOO_LARGE.test(line)) return [{ cause: 'too-large', ageMs }];
+  return TIMED_OUT.test(line) ? [{ cause: 'timed-out', ageMs }] : [];
+}
 
 /** @param ports the listeners that count. kafka.client-listener fails a handshake with another on purpose */
 export function parseRefusals(output: string, ports: readonly number[]): Refusals {
@@ -44,27 +53,33 @@ export function parseRefusals(output: string, ports: readonly number[]): Refusal
       const [, time = '', principal = '', verb = '', resource = '', name = ''] = DENIAL.exec(line) ?? [];
       const on = Object.hasOwn(RESOURCES, resource) ? RESOURCES[resource] : undefined;
       const operation = OPERATIONS.find((one) => one === verb.toLowerCase());
-      return on === undefined || operation === undefined ? [] : [{ principal, on, operation, name, ageMs: toMs(now) - toMs(time) }];
+      return on === undefined || operation === undefined ? [] : [{ principal, on, operation, name, ageMs: msBetweenLogTimes(time, now) }];
     }),
     handshakes: lines.flatMap((line) => {
       const [, time = '', port, client = ''] = HANDSHAKE.exec(line) ?? [];
-      return ports.includes(Number(port)) ? [{ client, ageMs: toMs(now) - toMs(time) }] : [];
+      return ports.includes(Number(port)) ? [{ client, ageMs: msBetweenLogTimes(time, now) }] : [];
     }),
     oldRequests: lines.flatMap((line) => {
       const [, time = '', port, client = '', api = '', version = ''] = OLD_REQUEST.exec(line) ?? [];
-      return ports.includes(Number(port)) ? [{ client, ageMs: toMs(now) - toMs(time), request: `${api} v${version}` }] : [];
+      return ports.includes(Number(port)) ? [{ client, ageMs: msBetweenLogTimes(time, now), request: `${api} v${version}` }] : [];
     }),
   };
 }
 
 export function parseOutputs(output: string): HostOutputs {
-  const outputs = new Map<string, { readonly ageMs: number; isQuiet?: true; lines: string[]; unknownTopics: string[] }>();
-  for (const [, name = '', key, text = ''] of output.matchAll(/(?<=^|\n)app-(\S+) (age|line|quiet|topic) ([^\n]*)/g)) {
+  const outputs = new Map<
+    string,
+    { readonly ageMs: number; isQuiet?: true; lines: string[]; unknownTopics: string[]; failedWrites: FailedWrite[] }
+  >();
+  const nowMs = Number(/^now (\d+)$/m.exec(output)?.[1]) * 1000;
+  for (const [, name = '', key, text = ''] of output.matchAll(/(?<=^|\n)app-(\S+) (age|line|quiet|topic|write) ([^\n]*)/g)) {
     const own = outputs.get(name);
-    if (key === 'age') outputs.set(name, { ageMs: Number(text) * 1000, lines: [], unknownTopics: [] });
+    if (key === 'age') outputs.set(name, { ageMs: Number(text) * 1000, lines: [], unknownTopics: [], failedWrites: [] });
     else if (own !== undefined && key === 'quiet') own.isQuiet = true;
     else if (own !== undefined && key === 'topic')
       own.unknownTopics = START.test(text) ? [] : [...own.unknownTopics, ...unknownTopicsIn(text)];
+    else if (own !== undefined && key === 'write')
+      own.failedWrites = START.test(text) ? [] : [...own.failedWrites, ...failedWritesIn(text, nowMs)];
     else if (own !== undefined && START.test(text)) own.lines = [];
     else own?.lines.push(text);
   }

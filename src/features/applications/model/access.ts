@@ -39,6 +39,13 @@ export interface ProgramOutput {
   readonly lines: readonly string[];
   /** The topics that its client has not found since its last start. They may exist by now. */
   readonly unknownTopics: readonly string[];
+  /** Since its last start. */
+  readonly failedWrites: readonly FailedWrite[];
+}
+
+export interface FailedWrite {
+  readonly cause: 'too-large' | 'timed-out';
+  readonly ageMs: number;
 }
 
 export interface HostOutputs {

@@ -65,10 +65,16 @@ const stateSchema = z.object({
   hasLeftProcesses: z.boolean().exactOptional(),
   /** Whether a plain program has run for a minute at a time, in this version or in one that it has replaced. */
   hasRunLong: z.boolean().exactOptional(),
+  /** The exception with which the output of a plain program has ended. */
+  lastException: z.string().exactOptional(),
+  /** How many of the processes that a plain program has started with are missing, and for how long; see Workers.java. */
+  lostWorkers: z.object({ count: z.number(), ms: z.number() }).exactOptional(),
   resources: resourcesSchema.exactOptional(),
   webUrl: z.string().exactOptional(),
   /** A directory with the state of an earlier query, which no query of this process has. */
   unusedCheckpoint: z.string().exactOptional(),
+  /** A file of a plain program's state that it still has open, although it was deleted. */
+  deletedFile: z.string().exactOptional(),
   /** An installed file that the program has changed. */
   changedFile: z.string().exactOptional(),
   /** The names of some files that the program has created in its working directory and beside its code, and the path of one elsewhere. */

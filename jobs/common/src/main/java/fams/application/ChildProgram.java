@@ -34,6 +34,7 @@ final class ChildProgram implements Workload {
   private final RollingLog log;
   private final Assignment assignment;
   private final Versions versions;
+  private final Processes processes;
   private final boolean hasRunLongBefore;
   private final Path scratch = Paths.get(System.getProperty("java.io.tmpdir"));
   /** These three are null without `ready`. */
@@ -48,14 +49,16 @@ final class ChildProgram implements Workload {
   private final StartUp startUp = new StartUp();
   private long readyMs;
   private volatile long awakeMs;
+  private volatile String lostWorkers;
   /** Null with `every`, and for a version that was proven before this start. */
   private volatile FirstRecord firstRecord;
 
-  ChildProgram(LaunchSettings settings, RollingLog log, Assignment assignment, Versions versions) throws IOException {
+  ChildProgram(LaunchSettings settings, RollingLog log, Assignment assignment, Versions versions, Processes processes) throws IOException {
     this.settings = settings;
     this.log = log;
     this.assignment = assignment;
     this.versions = versions;
+    this.processes = processes;
     hasRunLongBefore = versions.hasAnyRunLong();
     String port = settings.get("ready.port");
     probe = port.isEmpty() ? null : new ReadinessProbe(Integer.parseInt(port), settings.get("ready.path"), settings.get("address"));
@@ -99,6 +102,7 @@ final class ChildProgram implements Workload {
       copier.start();
     }
     if (probe != null) Threads.daemon("fams-ops-ready", this::watchReadiness);
+    if (settings.everyMs() == 0) Threads.daemon("fams-ops-workers", this::watchWorkers);
     int status = process.waitFor();
     kill();
     copier.join(OUTPUT_MS);
@@ -116,6 +120,15 @@ final class ChildProgram implements Workload {
       killReason = reason;
       drain(TimeUnit.SECONDS.toMillis(STOP_SECONDS));
     }
+  }
+
+  private void watchWorkers() throws InterruptedException {
+    Workers workers = new Workers();
+    for (; isRunning(); Thread.sleep(PROBE_MS))
+      Threads.quietly(() -> {
+        String pid = LocalFiles.read(pidFile());
+        if (pid != null && !pid.isEmpty()) lostWorkers = workers.observe(Paths.get("/proc", pid.trim()), processes.list(), Launcher.workingMs());
+      });
   }
 
   /** See templates/scripts/program-state-copy.sh. The marker has the pid of that script. */
@@ -190,6 +203,8 @@ final class ChildProgram implements Workload {
   public void describe(Json state) {
     if (Files.exists(settings.runFile("leftover"))) state.raw("hasLeftProcesses", "true");
     if (hasRunLongBefore || Launcher.workingMs() >= SHORT_RUN_MS) state.raw("hasRunLong", "true");
+    state.raw("lostWorkers", lostWorkers);
+    if (process != null && !isRunning()) state.put("lastException", tail.finalException());
     String problem = probe == null || !isRunning() ? null : readiness.problem();
     if (problem != null) {
       state.put("reason", problem).put("unreadyMs", Launcher.workingMs() - readiness.sinceMs());

@@ -3,6 +3,7 @@ package fams.application;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Paths;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
@@ -27,6 +28,8 @@ final class Clearance {
   private final Semaphore wakeUp = new Semaphore(0);
   /** The name under which the cluster knows of its state; null while it has none. */
   private volatile String markedName;
+  private boolean wasWithoutFiles;
+  final DeletedFiles deletedFiles;
   /** Null while the application may run. */
   volatile Hold hold;
 
@@ -39,6 +42,7 @@ final class Clearance {
     this.lastRun = new LastRun(settings, generation.assignment());
     this.workload = workload;
     this.variables = variables;
+    deletedFiles = new DeletedFiles(Arrays.asList(Paths.get(checkpoint.location()), Paths.get(settings.get("workingDirectory"))));
   }
 
   void await() throws InterruptedException {
@@ -126,14 +130,30 @@ final class Clearance {
     return settings.everyMs() == 0 ? hasFiles() : StateMarker.hasStateIn(Paths.get(checkpoint.location()), true);
   }
 
-  /** The local part of {@link #markState}, which a stop must not skip: a program may delete its last file as it ends. */
+  /** Call it at every exit: a program may delete its last file as it ends. */
   void noteFiles() throws Hold, IOException {
-    if (guardsFiles()) checkpoint.noteFiles(hasKeptFiles());
+    if (!guardsFiles()) return;
+    if (hasKeptFiles()) checkpoint.noteFiles(true);
+    else if (hasDeletedOwnFiles()) checkpoint.noteFiles(false);
+  }
+
+  /** Without its files, a program that still writes to one, or that has failed, has lost them to somebody else. */
+  private boolean hasDeletedOwnFiles() {
+    return !deletedFiles.hasAny() && !Files.exists(settings.runFile("failure"));
+  }
+
+  /** A program that has just lost its files may be about to fail, so it must outlive one poll without them. */
+  private void watchFiles() throws Hold, IOException {
+    if (!guardsFiles()) return;
+    if (wasWithoutFiles && hasDeletedOwnFiles()) checkpoint.noteFiles(false);
+    boolean hasFiles = hasKeptFiles();
+    deletedFiles.observe(launcher.processes.list(), Launcher.workingMs());
+    if (hasFiles) checkpoint.noteFiles(true);
+    wasWithoutFiles = !hasFiles && !deletedFiles.hasAny();
   }
 
   /** Tells the cluster of the application's first state, and regularly that a plain program is still running with it. */
   void markState() throws Hold, IOException {
-    noteFiles();
     String stateName = settings.stateName();
     if (!stateName.equals(markedName) && hasState()) {
       for (String name : settings.stateNames()) generation.assignment().setStateMarker(name, true);
@@ -194,6 +214,7 @@ final class Clearance {
         else if (Launcher.workingMs() - confirmedMs > assignment.leaseMs()) launcher.abandon(problem.getMessage());
         Hold ofStorage = attempt(checkpoint::requireOwnership);
         if (problem == null) problem = ofStorage;
+        if (problem == null) problem = attempt(this::watchFiles);
         if (problem == null) problem = attempt(this::markState);
       }
       if (problem == null) problem = attempt(workload::synchronize);

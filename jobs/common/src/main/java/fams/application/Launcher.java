@@ -44,10 +44,10 @@ public final class Launcher {
   final Versions versions;
   final Clearance clearance;
   final FileElsewhere fileElsewhere;
+  final Processes processes;
   private final Status status;
   private final Workload workload;
   private final Variables variables;
-  private final Processes processes;
   private final Resources resources;
   /** Null without `every`. */
   private final Schedule schedule;
@@ -73,7 +73,7 @@ public final class Launcher {
     processes = new Processes("FAMS_OPS_TRACEBACK=" + System.getenv("FAMS_OPS_TRACEBACK"), settings.usesSpark());
     fileElsewhere = new FileElsewhere(settings, processes, Paths.get(System.getenv().getOrDefault("HOME", System.getProperty("user.home"))), FileElsewhere.sharedRoots());
     resources = new Resources(this, processes);
-    workload = settings.usesSpark() ? generation.sparkWorkload(this) : new ChildProgram(settings, log, generation.assignment(), versions);
+    workload = settings.usesSpark() ? generation.sparkWorkload(this) : new ChildProgram(settings, log, generation.assignment(), versions, processes);
     variables = new Variables(settings, System.getenv());
     clearance = new Clearance(this, workload, variables);
     schedule = settings.everyMs() == 0 ? null : new Schedule(settings, System.currentTimeMillis());
@@ -202,6 +202,7 @@ public final class Launcher {
       if (startedNs != 0 && settings.usesSpark()) state.put("appId", JobWatch.appId()).put("webUrl", generation.webUrl());
       if (reason != null && reason.problem == Hold.Problem.REVERTED) state.put("problem", reason.problem.label()).put("acceptFile", settings.runFile("last-run").toString());
       if (schedule != null) state.raw("schedule", schedule.describe().toString());
+      state.put("deletedFile", clearance.deletedFiles.lasting(workingMs()));
       workload.describe(state.put("changedFile", changedFile).raw("written", writtenFiles).raw("resources", resources.describe()));
     });
   }
@@ -246,7 +247,8 @@ public final class Launcher {
     if (startedNs == 0) return;
     quietly(workload::synchronize);
     quietly(checkpoint::requireOwnership);
-    quietly(clearance.hold == null ? clearance::markState : clearance::noteFiles);
+    quietly(clearance::noteFiles);
+    if (clearance.hold == null) quietly(clearance::markState);
     findChangedFile();
     writeState();
     concludeTrial(versions, clearance.hold, workload);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -39,15 +40,20 @@ final class OpenFiles {
   static Map<Path, Integer> writableOutside(List<Path> known, List<Path> processes) throws IOException {
     List<Path> roots = new ArrayList<>();
     for (Path directory : known) if (Files.exists(directory)) roots.add(directory.toRealPath());
+    return writable(processes, file -> file.isAbsolute() && roots.stream().noneMatch(file::startsWith) && Files.isRegularFile(file));
+  }
+
+  /** As their links in /proc name them, each with its flags. */
+  static Map<Path, Integer> writable(List<Path> processes, Predicate<Path> isWanted) {
     Map<Path, Integer> found = new TreeMap<>();
     for (Path process : processes) {
       try {
         for (Path descriptor : LocalFiles.list(process.resolve("fd"))) {
           Path file = Files.readSymbolicLink(descriptor);
-          if (!file.isAbsolute() || roots.stream().anyMatch(file::startsWith)) continue;
+          if (!isWanted.test(file)) continue;
           Matcher flags = FLAGS.matcher(String.valueOf(LocalFiles.read(process.resolve("fdinfo").resolve(descriptor.getFileName()))));
           int bits = flags.find() ? Integer.parseInt(flags.group(1), 8) : 0;
-          if ((bits & ACCESS_MODE) != 0 && Files.isRegularFile(file)) found.merge(file, bits, (a, b) -> a & b);
+          if ((bits & ACCESS_MODE) != 0) found.merge(file, bits, (a, b) -> a & b);
         }
       } catch (IOException | UncheckedIOException e) {
         // The process has ended, or has closed the file.

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 /** The last lines of a program's output, which are all that is known of why a command has failed. */
 final class OutputTail {
   private static final int MAX_LINES = 25;
+  private static final int FINAL_LINES = 3;
   private static final int MAX_LINE_CHARS = 300;
   private static final Pattern COLOR = Pattern.compile("\u001b\\[[\\d;]*m");
   /** The most telling first: an exception of Java, Node.js or Python, a panic of Go, and a line of a log. */
@@ -27,6 +28,13 @@ final class OutputTail {
 
   synchronized String text() {
     return COLOR.matcher(String.join("\n", lines)).replaceAll("");
+  }
+
+  /** The exception with which the output ends, apart from a few lines of a shutdown; null if there is none. */
+  String finalException() {
+    String[] plain = text().split("\n", -1);
+    for (int i = plain.length - 1; i >= Math.max(0, plain.length - FINAL_LINES); i--) if (CAUSES[0].matcher(plain[i]).find()) return plain[i];
+    return null;
   }
 
   /** Empty if the program has printed nothing. */

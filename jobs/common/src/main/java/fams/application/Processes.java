@@ -109,7 +109,7 @@ final class Processes {
   }
 
   /** Empty if the process has ended, or belongs to another user. */
-  private static String read(Path process, String name) {
+  static String read(Path process, String name) {
     try {
       String text = LocalFiles.read(process.resolve(name));
       return text == null ? "" : text;

@@ -40,6 +40,15 @@ public class LauncherTest {
   }
 
   @Test
+  public void findsAnExceptionOnlyAtTheEndOfTheOutput() {
+    OutputTail tail = new OutputTail();
+    for (String line : new String[] {"Traceback (most recent call last):", "KeyError: 'price'", "closing"}) tail.add(line);
+    assertEquals("KeyError: 'price'", tail.finalException());
+    for (String line : new String[] {"imported 7 rows", "errors: 0"}) tail.add(line);
+    assertEquals(null, tail.finalException());
+  }
+
+  @Test
   public void aVersionFailsItsTrialIfItExitsBeforeItHasProcessedRecords() throws IOException {
     assertEquals("failed", verdictAt(null, Phase.STARTING, false));
     assertEquals("failed", verdictAt(null, Phase.READY, false));

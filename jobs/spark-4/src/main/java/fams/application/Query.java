@@ -169,6 +169,10 @@ final class Query implements Queries.Progress {
     hasProcessedRows |= event.numInputRows() > 0;
   }
 
+  boolean hasCommittedState() {
+    return committedAtMs > 0 && progress != null && progress.stateOperators().length > 0;
+  }
+
   /** A first batch without rows proves nothing while another, with rows, follows at once. */
   @Override
   public boolean isReady() {

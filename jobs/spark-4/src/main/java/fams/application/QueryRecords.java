@@ -33,6 +33,10 @@ final class QueryRecords {
   private static final String QUERY = "query.";
   /** The key is there until the query has committed a batch. */
   static final String IS_NEW = "isNew";
+  /** The key is there once this version of the query has committed state. */
+  private static final String HAS_STATE = "hasState";
+  /** A listing costs money on S3. */
+  private static final long STATE_MS = 15_000;
   private final Checkpoint checkpoint;
   private final ApplicationGroup group;
   private Map<TopicPartition, OffsetAndMetadata> committed = Map.of();
@@ -40,6 +44,7 @@ final class QueryRecords {
   private Map<String, String> topicIds = Map.of();
   private Set<String> describedTopics = Set.of();
   private long measuredMs;
+  private long stateCheckedMs;
   /** Whether a query has committed a batch with other topics than before, from which an earlier version cannot continue. */
   volatile boolean hasChangedTopics;
 
@@ -115,6 +120,8 @@ final class QueryRecords {
   synchronized void register(Query query, String version) throws Hold, IOException {
     Map<String, String> entries = checkpoint.section(prefixOf(query.place));
     if (!query.id().equals(entries.get(ID))) entries.clear();
+    if (!version.equals(entries.get(CheckpointChanges.VERSION)) || query.batchId < 0) entries.remove(HAS_STATE);
+    requireState(query, entries);
     entries.putAll(Map.of(ID, query.id(), "name", query.name(), "sink", Query.kindOf(query.execution.sink()), CheckpointChanges.VERSION, version));
     entries.put("readsCommitted", Boolean.toString(query.readsCommitted));
     entries.keySet().removeAll(List.of(IS_UNUSED, IS_UNCLAIMED, PREVIOUS_ID));
@@ -201,6 +208,10 @@ final class QueryRecords {
       describedTopics = topics;
     }
     for (Query query : queries) record(query, offsets.get(query).keySet());
+    if (Launcher.workingMs() - stateCheckedMs >= STATE_MS) {
+      for (Query query : queries) requireState(query, checkpoint.section(prefixOf(query.place)));
+      stateCheckedMs = Launcher.workingMs();
+    }
     slowest.keySet().removeIf(partition -> !topicIds.containsKey(partition.topic()));
     if (isDue) measure(offsets);
     if (slowest.isEmpty() || slowest.equals(committed) && Launcher.workingMs() - committedMs < RECOMMIT_MS) return;
@@ -209,12 +220,18 @@ final class QueryRecords {
     committedMs = Launcher.workingMs();
   }
 
+  /** Spark notices that only at its next record. */
+  private static void requireState(Query query, Map<String, String> recorded) throws Hold, IOException {
+    if (recorded.containsKey(HAS_STATE) && !query.files.isStateful()) throw new Hold(Hold.Problem.MISSING, query.files.location, "has lost the state of its query");
+  }
+
   private void record(Query query, Set<TopicPartition> partitions) throws Hold, IOException {
     if (query.hasTemporaryCheckpoint()) return;
     Map<String, String> recorded = checkpoint.section(prefixOf(query.place));
     requireSameTopics(query, recorded, topicIds);
     Map<String, String> entries = new TreeMap<>(recorded);
     if (query.batchId >= 0) entries.remove(IS_NEW);
+    if (query.hasCommittedState()) entries.put(HAS_STATE, "true");
     // A query has no offsets until it has read its checkpoint.
     if (!partitions.isEmpty()) entries.keySet().removeIf(key -> key.startsWith(TOPIC));
     for (TopicPartition partition : partitions) {
