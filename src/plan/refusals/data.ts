@@ -2,6 +2,7 @@
 import { instanceHoldsData, placedInstancesOf } from '../../model/queries/instances.js';
 import { RUNNING_CONFIG_COPY_FILE } from '../../service-files/jvm-service.js';
 import { refusal, type AppError } from '../../errors/app-error.js';
+import { unreadableDirRemedy } from '../../model/checks/log-dirs.js';
 import type { ComponentName } from '../../model/cluster.js';
 import type { DataDir } from '../../model/component.js';
 import type { DirFacts, FactsByHost } from '../../model/facts.js';
@@ -15,13 +16,17 @@ const OWN_FILES: readonly string[] = ['fams-ops.json', RUNNING_CONFIG_COPY_FILE]
 export const unmanagedDataRefusals = ({ instance: { host }, layout }: PlacedInstance, facts: FactsByHost): readonly AppError[] =>
   layout.dataDirs.flatMap((dataDir) => {
     const { path } = dataDir;
-    const dir = facts.get(host.name)?.dirs[path];
-    if (dir === undefined || dir.kind === 'absent') return [];
-    const unmanaged = dir.kind === 'other' ? [dir.what] : dir.identity === null ? unmanagedDataDirEntries(dataDir, dir) : [];
+    const own = facts.get(host.name);
+    const dir = own?.dirs[path];
+    if (own === undefined || dir === undefined || dir.kind === 'absent') return [];
+    const where = { host: host.name, file: path };
+    if (dir.kind === 'other')
+      return refusal('DATA_REFUSED', `${path} on ${host.name} is ${dir.what}.`, { where, todo: [unreadableDirRemedy(own, path).fix] });
+    const unmanaged = dir.identity === null ? unmanagedDataDirEntries(dataDir, dir) : [];
     if (unmanaged.length === 0) return [];
     const list = unmanaged.slice(0, 5).join(', ') + (unmanaged.length > 5 ? ', ...' : '');
     return refusal('DATA_REFUSED', `${path} on ${host.name} contains something that fams-ops did not create: ${list}.`, {
-      where: { host: host.name, file: path },
+      where,
       todo: ['Set a different directory in the inventory, or find out who owns the files and move them away.'],
     });
   });

@@ -19,7 +19,7 @@ import { findDamagedKraftFiles } from '../../kafka/index.js';
 import { parseJsonObject } from '../../util/json.js';
 import { flatMapWithFacts } from '../../model/queries/instances.js';
 import { repairRemedy } from './files.js';
-import { missingDiskRemedy } from '../../model/checks/log-dirs.js';
+import { missingDiskRemedy, unreadableDirRemedy } from '../../model/checks/log-dirs.js';
 import { canReplaceLogDir, retiringLogDirs } from '../../plan/log-dirs/retirement.js';
 import { checkDataMatchesKafkaVersion } from '../../plan/refusals/generation.js';
 import { hasIdentityFile } from '../../plan/refusals/identity-files.js';
@@ -49,7 +49,10 @@ export const hostIdentity = check({
       // host.config reports these as a pending change.
       const retiring = retiringLogDirs(node, host, resolved);
       const withDiskRemedy = (path: string, finding: Finding): Finding =>
-        deployedDirs.includes(path) && !hasIdentityFile(host.dirs[path]) && canReplaceLogDir(node, host, resolved)
+        deployedDirs.includes(path) &&
+        host.dirs[path]?.kind !== 'other' &&
+        !hasIdentityFile(host.dirs[path]) &&
+        canReplaceLogDir(node, host, resolved)
           ? { ...finding, ...missingDiskRemedy(host.host, path) }
           : finding;
       const unlisted = deployedDirs.filter((path) => !retiring.includes(path) && !layout.dataDirs.some((dir) => dir.path === path));
@@ -87,6 +90,7 @@ function judgeIdentity(target: string, { path, record }: DataDir, host: HostFact
   const dir = host.dirs[path];
   const stored = dir?.kind === 'dir' ? dir.identity : null;
   const where = `${host.host}:${path}`;
+  if (dir?.kind === 'other') return crit(target, null, `${where} is ${dir.what}`, unreadableDirRemedy(host, path));
   if (stored === null)
     return crit(
       target,
