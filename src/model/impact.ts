@@ -48,6 +48,7 @@ export type WorkloadImpactKind =
   | 'application-late'
   | 'application-lacks-topic'
   | 'service-stopped'
+  | 'hot-list-late'
   | 'hot-list-input'
   | 'connector-stopped'
   | 'connector-behind'

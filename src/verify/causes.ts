@@ -87,7 +87,9 @@ class Outages {
       const [first] = symptoms;
       if (symptoms.length === 1 && first?.report.value === 'running') this.recovered.add(first.report);
       const diagnosis = symptoms.length === 0 ? undefined : diagnoses.find(({ explains }) => explains.includes(service));
-      this.byService.set(service, this.unreachable.get(host.name) ?? (diagnosis ?? symptoms.find(isServiceDown))?.report);
+      // A broker can also leave the cluster while its process runs.
+      const departure = component === KAFKA_COMPONENT ? symptoms.find(({ check, report }) => check.showsDown(report)) : undefined;
+      this.byService.set(service, this.unreachable.get(host.name) ?? (diagnosis ?? symptoms.find(isServiceDown) ?? departure)?.report);
     }
     this.blameQuorumForBrokerExits();
   }

@@ -1,4 +1,4 @@
-import { crit, ok, remedy, on, forHost, reads, check, facts } from '../../model/checks/check.js';
+import { asRootCause, crit, ok, remedy, on, forHost, reads, check, facts } from '../../model/checks/check.js';
 import { pluralize } from '../../util/text.js';
 import type { Finding } from '../../model/check.js';
 import type { HostFacts } from '../../model/facts.js';
@@ -34,13 +34,25 @@ function judgeHost(from: string, dials: readonly PeerConnectionTest[], facts: Re
       (dial.outcome === 'refused' && isListening(dial, facts.get(dial.to))),
   );
   const failedTo = (to: string): readonly PeerConnectionTest[] => bad.filter((dial) => dial.to === to);
-  const pairs = [...new Set(bad.map(({ to }) => to))].map((to) => judgePair(from, to, failedTo(to)));
+  const pairs = [...new Set(bad.map(({ to }) => to))].map((to) =>
+    asRootCause(runningServicesOf([from, to], failedTo(to), facts), judgePair(from, to, failedTo(to))),
+  );
   if (pairs.length > 0) return pairs;
   const reached = dials.filter(({ outcome }) => outcome === 'connected').length;
   const message =
     dials.length === 0 ? 'no ports to test on other reachable hosts' : `can reach ${pluralize(reached, 'port')} on other hosts`;
   return [ok(from, reached, message)];
 }
+
+/** A service that is not running has a cause of its own. */
+const runningServicesOf = (
+  hosts: readonly string[],
+  bad: readonly PeerConnectionTest[],
+  facts: ReadonlyMap<string, HostFacts>,
+): readonly string[] =>
+  [...new Set(bad.map(({ component }) => component))].flatMap((component) =>
+    hosts.filter((host) => facts.get(host)?.services[component]?.state === 'running').map((host) => `${host}/${component}`),
+  );
 
 function judgePair(from: string, to: string, bad: readonly PeerConnectionTest[]): Finding {
   const ports = bad.map(({ component, name, port }) => `${port} (${component} ${name})`).join(', ');

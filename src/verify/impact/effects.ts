@@ -37,6 +37,8 @@ export interface Situation {
   readonly isKafkaHealthy: boolean;
   readonly isAnyHostReachable: boolean;
   readonly lostHosts: ReadonlyMap<HostName, HostLoss>;
+  /** Those that cannot connect to another one. */
+  readonly cutOffHosts: readonly HostName[];
   /** `host/component`, on reachable hosts. */
   readonly downServices: readonly string[];
 }
@@ -71,8 +73,9 @@ export function situationOf(reports: readonly CheckReport[], observation: Observ
   const lostHosts = new Map(unreachable.map((host) => [host, lossOf(host, isFrozen, observation)]));
   // Without a quorum, no member serves, so the quorum's own check cannot tell which ones are down.
   const quorumCheck = isFrozen ? problems.find(({ check, report }) => impactOfFinding(check, report) === 'no-quorum')?.check : undefined;
+  const cutOff = problems.filter(({ check, report }) => impactOfFinding(check, report) === 'application-cut-off');
   const downServices = problems
-    .filter(({ check }) => check !== quorumCheck)
+    .filter(({ check, report }) => check !== quorumCheck && !cutOff.some((link) => link.report.id === report.causedBy?.id))
     .filter(({ check, report }) => check.showsDown(report) && report.target.includes('/') && !lostHosts.has(hostOf(report.target)))
     .map(({ report }) => report.target);
   const { offline, rejecting } = unavailablePartitionsOf(isFrozen, observation);
@@ -90,6 +93,7 @@ export function situationOf(reports: readonly CheckReport[], observation: Observ
     isKafkaHealthy: !problems.some(isOfKafka),
     isAnyHostReachable: unreachable.length < resolved.cluster.hosts.length,
     lostHosts,
+    cutOffHosts: [...new Set(cutOff.flatMap(({ report }) => (report.causedBy === undefined ? report.target : [])))],
     downServices: [...new Set(downServices)],
   };
 }

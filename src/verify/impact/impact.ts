@@ -27,7 +27,7 @@ const IMPLIED: Readonly<Partial<Record<ImpactKind, readonly ImpactKind[]>>> = {
   'clients-unknown': ['clients-unchecked', 'unreachable-from-here', 'all-unreachable-from-here'],
   'connect-down': ['connector-failed', 'connector-behind', 'connector-unknown'],
   'standby-incomplete': ['standby-behind', 'standby-unknown'],
-  'hot-list-stale': ['hot-list-unknown', 'hot-list-input'],
+  'hot-list-stale': ['hot-list-unknown', 'hot-list-late', 'hot-list-input'],
 };
 
 export function impactOf(reports: readonly CheckReport[], observation: Observation): Impact {
@@ -76,12 +76,13 @@ function clausesOf(wordings: Readonly<Record<string, Wording>>, effects: readonl
 
 const HOST_STATES: Readonly<Record<HostLoss, string>> = { down: 'down', unreachable: 'unreachable', up: 'not reachable over SSH' };
 
-function describeDown({ lostHosts, downServices }: Situation): readonly string[] {
+function describeDown({ lostHosts, cutOffHosts, downServices }: Situation): readonly string[] {
   const ofHosts = [...groupBy([...lostHosts], ([, loss]) => loss)].map(([loss, hosts]) =>
     are(
       hosts.map(([host]) => host),
       HOST_STATES[loss],
     ),
   );
-  return [...ofHosts, ...(downServices.length === 0 ? [] : [are(downServices, 'down')])];
+  const ofLinks = cutOffHosts.length === 0 ? [] : [are(cutOffHosts, 'cut off from another host')];
+  return [...ofHosts, ...ofLinks, ...(downServices.length === 0 ? [] : [are(downServices, 'down')])];
 }

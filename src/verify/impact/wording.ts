@@ -116,6 +116,7 @@ export const WORKLOAD_WORDINGS: Readonly<Record<WorkloadImpactKind, Wording>> = 
   'application-late': minor(applications('is late for its next run', 'are late for their next runs')),
   'application-lacks-topic': minor(applications('uses a topic that does not exist', 'use topics that do not exist')),
   'service-stopped': minor((targets) => are(components(targets), `stopped on ${hosts(targets)}`)),
+  'hot-list-late': minor(() => 'the hot list lags behind'),
   'hot-list-input': minor(() => 'the hot list gets no new views'),
   'connector-stopped': minor(connectors('is not running', 'are not running')),
   'connector-behind': minor(connectors('is not keeping up', 'are not keeping up')),

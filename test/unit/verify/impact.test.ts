@@ -25,6 +25,7 @@ import {
   withoutHost,
   type Answers,
 } from '../../support/fixtures/evidence.js';
+import { dials } from '../../support/fixtures/evidence-parts.js';
 import { report } from '../views/verify-outcomes.js';
 
 const resolved = resolvedCluster({ topics: ['__consumer_offsets', 'fams-ops-probe', 'orders'].map((name) => topic(name)) });
@@ -174,4 +175,39 @@ it('never says "not affected" without the metadata and the test writes, or while
     expect([headline, isUrgent]).toEqual([expect.not.stringMatching(/not affected|healthy/), true]);
   });
   await fc.assert(property, { seed: 1, numRuns: 40 });
+});
+
+const causesIn = (evidence: Answers): readonly string[] =>
+  judge(allChecks, { evidence, ms: {} }, resolved)
+    .filter(({ status, causedBy }) => status !== 'ok' && status !== 'skip' && causedBy === undefined)
+    .map(({ id, target }) => `${id} ${target}`);
+
+it('names a broken link instead of the server that it keeps out of the quorum', () => {
+  const cut = dials(resolved, 'n2').map((dial) => (dial.to === 'n3' ? { ...dial, outcome: 'unreachable' as const } : dial));
+  const evidence = withHost(
+    withHost(healthy(resolved), 'reachability', 'n2', read(cut)),
+    'member',
+    'n2',
+    read(member(resolved, 'n2', notServing)),
+  );
+  expect(impactIn(evidence).headline).toBe('clients are not affected, but one more failure stops writes. n2 is cut off from another host.');
+  expect(causesIn(evidence).filter((cause) => cause.startsWith('zookeeper.quorum'))).toEqual([]);
+});
+
+it('traces the shrunken ISRs to a running broker that is not registered', () => {
+  expect(causesIn(withoutBrokers(healthy(resolved), 2)).filter((cause) => /^kafka\.(isr|registered)/.test(cause))).toEqual([
+    'kafka.registered n3/kafka',
+  ]);
+});
+
+it('says that the hot list lags behind', () => {
+  const late = finding('warn', 'calculator.batch', 'n1/calculator');
+  expect(impactIn(healthy(resolved), [late]).headline).toBe('the hot list lags behind. Kafka is healthy.');
+});
+
+it('does not count an instance as lost whose state is unknown', () => {
+  const cluster = withApplications('n1', 'app-api');
+  const both = { ...cluster, instances: [...cluster.instances, ...withApplications('n2', 'app-api').instances.slice(-1)] };
+  const unread = finding('unknown', 'application.state', 'n1/app-api');
+  expect(impactIn(healthy(resolved), [unread], both).headline).toBe('application api works on at least 1 of 2 hosts. Kafka is healthy.');
 });

@@ -9,7 +9,7 @@ const LIMITS = { slowBatches: 3, slowIntervals: 3, behindIntervals: 30 };
 
 export const calculatorBatch = check({
   id: 'calculator.batch',
-  impact: { crit: 'hot-list-stale' },
+  impact: { warn: 'hot-list-late' },
   title: 'Batches finish within the batch interval',
   needs: { facts },
   of: HOT_LIST_JOB,

@@ -10,6 +10,7 @@ import { SPARK_MASTER, SPARK_WORKER } from '../../spark/paths.js';
 
 export const calculatorLag = check({
   id: 'calculator.lag',
+  impact: { warn: 'hot-list-late' },
   title: 'The calculator keeps up with the topic',
   needs: { facts },
   of: HOT_LIST_JOB,

@@ -59,7 +59,7 @@ export const calculatorPublish = check({
   explain:
     'With streaming.calculator.publish, fetches /hot.json from each calculator host. A calculator answers 503 if it has missed ' +
     "three batches, and a standby if it cannot fetch the active calculator's list. Critical if no host serves a list, and a warning " +
-    'for a host that does not while another does.',
+    'for a host that does not while another does. It connects through SSH, so it does not see a firewall in front of that port.',
   judge: ({ published, facts }, { cluster }, placed) => {
     const port = cluster.streaming.calculator.publish?.port;
     const isServed = [...published.values()].some((list) => list !== null && 'time' in list);
