@@ -61,9 +61,8 @@ describeCluster('an application with two queries', options, ({ fams, kcat, fault
     const record = (): Promise<string> => faults.run(1, ['cat', `${BASE}/checkpoints/totals/fams-ops.properties`]);
     await expect.poll(record, { timeout: 60_000 }).toMatch(/totals-v2.*hasState/);
     await faults.run(1, ['mv', state, '/tmp/state']);
-    await expect
-      .poll(application, { timeout: 240_000 })
-      .toMatchObject({ state: 'held', reason: expect.stringContaining('lost the state') });
+    await expect.poll(async () => (await application())?.state, { timeout: 240_000 }).toBe('held');
+    expect((await application())?.reason).toContain('lost the state');
     await faults.run(1, ['mv', '-T', '/tmp/state', state]);
     await fams.run('restart', 'totals');
     await expectExactTotals(kcat);

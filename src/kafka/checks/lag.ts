@@ -148,6 +148,14 @@ function judgeDeletedRecords(
   return warn(target, lag, `${message}; the group has no active consumers`, remedy`Start the consumers of ${name}. ${deleteHint}`);
 }
 
+function judgeOutsiders(group: ConsumerGroup, target: string, partitions: readonly GroupPartitionOffsets[]): Finding | null {
+  const outsiders = (group.outsiders ?? []).filter(({ id }) => partitions.some(({ owner }) => owner === id));
+  if (outsiders.length === 0) return null;
+  const hosts = escapeInvisibleChars(formatList([...new Set(outsiders.map(({ host }) => host ?? ''))]));
+  const fix = remedy`Stop the consumer there, or give it another group.id; ${reads('fams-ops groups show', ...groupNameArgs(group.name))} names its client. To read those records again, stop the application and reset its group.`;
+  return warn(target, SHARED, `a consumer on ${hosts} has joined the group of the application, and gets some of its records`, fix);
+}
+
 function judgeTopic(
   group: ConsumerGroup,
   subscription: Subscription,
@@ -161,14 +169,8 @@ function judgeTopic(
   // An unknown lag counts as 0. That is safe because the code below checks for unknown lags before it uses `total`.
   const lag = (partition: GroupPartitionOffsets): number => lagOf(partition) ?? 0;
   const total = sumOf(partitions, lag);
-  const deleted = judgeDeletedRecords(group, subscription, partitions);
-  if (deleted !== null) return deleted;
-  const outsiders = (group.outsiders ?? []).filter(({ id }) => partitions.some(({ owner }) => owner === id));
-  if (outsiders.length > 0) {
-    const hosts = escapeInvisibleChars(formatList([...new Set(outsiders.map(({ host }) => host ?? ''))]));
-    const fix = remedy`Stop the consumer there, or give it another group.id; ${reads('fams-ops groups show', ...groupNameArgs(group.name))} names its client. To read those records again, stop the application and reset its group.`;
-    return warn(target, SHARED, `a consumer on ${hosts} has joined the group of the application, and gets some of its records`, fix);
-  }
+  const missed = judgeDeletedRecords(group, subscription, partitions) ?? judgeOutsiders(group, target, partitions);
+  if (missed !== null) return missed;
   if (stall?.status === 'warn') {
     const isLagKnown = partitions.length > 0 && partitions.every((partition) => lagOf(partition) !== null);
     return {
