@@ -62,7 +62,7 @@ export type WorkloadImpactKind =
   | 'standby-unknown';
 
 /** Nothing fails yet. */
-export type RiskKind = 'no-spare' | 'data-at-risk';
+export type RiskKind = 'no-spare' | 'disk-at-risk' | 'data-at-risk';
 
 export type ImpactKind = ClientImpactKind | WorkloadImpactKind | RiskKind;
 

@@ -26,10 +26,12 @@ export const declarationsOf = (tier: DeploymentTier, { hosts, topics }: Cluster)
   ...(tier === 'storage' && topics.length <= MAX_TOPICS && { topics: topics.flatMap((one) => [ofTopic(one), ofSize(one)]).join(' ') }),
 });
 
+const namesOf = (topics: readonly Topic[]): ReadonlySet<string> => new Set(topics.map(({ name }) => name));
+
 const setOf = (hashes = ''): ReadonlySet<string> => new Set(hashes.split(' ').filter(Boolean));
 
 /**
- * Without a record, everything counts as provisioned, so that no loss is hidden.
+ * Without a record, everything counts as provisioned once a topic exists, so that no loss is hidden.
  * @param readTopics the names of the topics that exist
  */
 export async function unprovisionedOf(
@@ -40,10 +42,13 @@ export async function unprovisionedOf(
   const { cluster } = resolved;
   const applied = appliedInventoriesOf(cluster, facts);
   const [storage, streaming] = (['storage', 'streaming'] as const).map((tier) => applied.findLast((entry) => entry.tier === tier));
-  if (storage === undefined) return undefined;
+  if (storage === undefined) {
+    // The first provision has not got that far.
+    const all = namesOf(cluster.topics);
+    return (await readTopics()).length > 0 ? undefined : { roles: [], newTopics: all, resizedTopics: all };
+  }
   const declared = storage.origin?.declared;
   const roles = declared === undefined ? [] : newRolesOf(resolved, facts, declared, streaming?.origin?.declared);
-  const namesOf = (topics: readonly Topic[]): ReadonlySet<string> => new Set(topics.map(({ name }) => name));
   if (declared?.topics !== undefined) {
     const known = setOf(declared.topics);
     const newTopics = namesOf(cluster.topics.filter((topic) => !known.has(ofTopic(topic))));

@@ -76,6 +76,7 @@ describeCluster(
     it('skips no record that Kafka still has without a confirmation, after it was stopped for too long', async () => {
       await expect.poll(() => kcat.produce('refunds', ['first']).then(log), POLL).toContain('read first');
       await fams.succeed('stop', 'refunder');
+      await fams.succeed('groups', 'delete', 'etl-java', '--yes');
       await kcat.produce('refunds', ['expired']);
       await fams.succeed('topics', 'purge', 'refunds', '--confirm', 'refunds');
       await kcat.produce('refunds', ['kept']);

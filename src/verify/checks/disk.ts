@@ -39,7 +39,7 @@ export const hostDisk = check({
   phase: 'any',
   needs: { facts, usage: diskUsageSource, probes: writeProbeSource },
   limits: DISK_LIMITS,
-  impact: { crit: 'data-at-risk' },
+  impact: { crit: 'disk-at-risk' },
   explain:
     'Checks the free space and free inodes of each file system that contains data. A broker halts as soon as a write fails, so the ' +
     'check is critical before the disk is completely full. It warns below warnPercent or warnMegabytes (in MiB) of free space and is critical ' +

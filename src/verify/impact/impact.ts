@@ -16,7 +16,7 @@ const UNKNOWN_CLIENTS: readonly ImpactKind[] = [
   'all-unreachable-from-here',
 ];
 
-const RISKS: readonly ImpactKind[] = ['no-spare', 'data-at-risk'];
+const RISKS: readonly ImpactKind[] = ['no-spare', 'disk-at-risk', 'data-at-risk'];
 
 /** The kinds that add nothing beside the key. */
 const IMPLIED: Readonly<Partial<Record<ImpactKind, readonly ImpactKind[]>>> = {

@@ -133,6 +133,7 @@ export const WORKLOAD_WORDINGS: Readonly<Record<WorkloadImpactKind, Wording>> = 
 };
 
 export const RISK_WORDINGS: Readonly<Record<RiskKind, Wording>> = {
+  'disk-at-risk': urgent((targets) => `data is at risk on a full or failing disk of ${hosts(targets)}`),
   'data-at-risk': urgent(() => 'data is at risk'),
   'no-spare': minor(() => 'one more failure stops writes'),
 };

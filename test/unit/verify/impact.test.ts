@@ -130,7 +130,7 @@ it.each<readonly [string, boolean, readonly CheckReport[]]>([
   ['application billing is stopped. Kafka is healthy.', false, [finding('warn', 'host.service', 'n1/app-billing', 'stopped')]],
   ['connector orders-db has failed. Kafka is healthy.', true, [finding('crit', 'connect.tasks', 'connector orders-db')]],
   ['the standby lags behind in orders. Kafka is healthy.', false, [finding('warn', 'mirror.lag', 'topic orders')]],
-  ['clients are not affected, but data is at risk.', true, [finding('crit', 'host.disk', 'n1')]],
+  ['clients are not affected, but data is at risk on a full or failing disk of n1.', true, [finding('crit', 'host.disk', 'n1')]],
   ['clients are not affected.', false, [finding('crit', 'kafka.certificates', 'n1/kafka')]],
 ])('says: %s', (headline, isUrgent, findings) => {
   expect(impactIn(healthy(resolved), findings)).toEqual({ headline, isUrgent });

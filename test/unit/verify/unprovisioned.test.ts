@@ -48,6 +48,13 @@ it.each([true, false])('tells a new topic from a deleted one; the record has the
   expect(await topicFindings(withNewTopic, ['orders'], hasDeclarations)).toContain('crit payments restore');
 });
 
+it('calls no topic lost after a first provision that has created none', async () => {
+  const newTopicsWith = async (...existing: readonly string[]) =>
+    (await unprovisionedOf(provisioned, new Map(), () => Promise.resolve(existing)))?.newTopics;
+  expect(await newTopicsWith()).toContain('orders');
+  expect(await newTopicsWith('payments')).toBeUndefined();
+});
+
 it('only warns of partitions that are yet to be added', async () => {
   const edited = resolvedCluster({ topics: [topic('orders', 6), topic('payments', 6)] });
   expect(await topicFindings(edited, ['orders'])).toEqual(['warn orders', 'crit payments restore']);
