@@ -33,7 +33,8 @@ stamp() {
   touch -c -d "@$up" -- "$1"
 }
 
-# owner [EXCEPT]: sets $file, $other and $age to the file, token and heartbeat age of an owner other than EXCEPT; returns false if there is none.
+# owner [EXCEPT]: sets $file, $other, $held_by and $age to the file, token, holder and heartbeat age of an owner other than EXCEPT; returns
+# false if there is none.
 owner() {
   for file in "$lock"/owner.* "$in_memory"/owner.*; do
     [ -f "$file" ] || continue
@@ -41,7 +42,9 @@ owner() {
     other=${file##*/owner.}
     [ "$other" != "${1:-}" ] || continue
     beat=$(stat -c %Y -- "$file" 2>/dev/null) || continue
-    recorded=$(sed -n 2p "$file" 2>/dev/null)
+    held_by='' recorded=''
+    # The owner may release the lock at any moment, so its file is read only once.
+    { read -r held_by && read -r recorded; } 2>/dev/null <"$file" || [ -f "$file" ] || continue
     clock
     age=$((up - beat)) rebooted=no
     if [ "$recorded" != "$boot" ]; then
@@ -54,7 +57,7 @@ owner() {
 }
 
 show() {
-  echo "held $other $age $(sed -n 1p "$file" | base64 | tr -d '\n')"
+  echo "held $other $age $(printf '%s\n' "$held_by" | base64 | tr -d '\n')"
 }
 
 # A heartbeat in the future predates a container restart, which keeps the boot id.
