@@ -7,7 +7,13 @@ import { BASE } from '../support/faults/faults.js';
 
 const POLL = { timeout: 180_000, interval: 2000 };
 
-const SHELL_WORKERS = '#!/bin/sh\nsleep 6001 &\nsleep 6002 &\necho $! >/tmp/shell.pid\nwait\n';
+const SHELL_WORKERS = `#!/bin/sh
+sleep 6001 &
+python3 -c 'import sys, time; time.sleep(0.5); time.sleep(int(sys.argv[1]))' "$1" &
+sleep 6002 &
+echo $! >/tmp/shell.pid
+wait
+`;
 
 const PYTHON_WORKERS = `import multiprocessing, sys, time
 
@@ -81,13 +87,21 @@ describeGenerations(
     it('a program that runs on without one of its workers is reported until it is restarted', async () => {
       writeBesideInventory(fams, 'workers.sh', SHELL_WORKERS);
       writeBesideInventory(fams, 'workers.py', PYTHON_WORKERS);
-      const shell = { name: 'shell', type: 'command' as const, file: 'workers.sh' };
+      const shell = { name: 'shell', type: 'command' as const, file: 'workers.sh', args: ['soon'] };
       const pool = { name: 'pool', type: 'python' as const, file: 'workers.py', args: ['good', 'bad'] };
       await fams.writeInventory({ applications: [shell, pool] });
       await fams.succeedDespite(['application.state'], 'launch');
-      await expect.poll(headline, POLL).toMatch(/^application pool has lost a worker process\./);
-      await fams.writeInventory({ applications: [shell, { ...pool, args: ['good', 'good'] }] });
+      await expect.poll(headline, POLL).toMatch(/^applications \w+ and \w+ have lost worker processes\./);
+      await fams.writeInventory({
+        applications: [
+          { ...shell, args: ['15'] },
+          { ...pool, args: ['good', 'good'] },
+        ],
+      });
       await fams.succeed('launch');
+      // By then, a helper has ended as it is meant to, and the others count as workers.
+      await expect.poll(() => faults.run(1, ['find', '/tmp/shell.pid', '-not', '-newermt', '70 seconds ago']), POLL).not.toBe('');
+      await fams.healthy();
       await faults.run(1, ['sh', '-c', 'kill "$(cat /tmp/shell.pid)"']);
       await expect.poll(headline, POLL).toMatch(/^application shell has lost a worker process\./);
       // A restart also brings back code that a clean-up has deleted.

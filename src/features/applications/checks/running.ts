@@ -190,7 +190,7 @@ function judgeProcess(one: Observed, limits: typeof STATE_LIMITS): Finding {
   }
   if (state.lostWorkers !== undefined && state.lostWorkers.ms >= limits.lostWorkerSeconds * 1000 && application.isMeantToEnd !== true) {
     const message = `has been running without ${state.lostWorkers.count} of the processes that it started with for ${formatSecondsOrMinutes(state.lostWorkers.ms)}`;
-    const fix = remedy`${restartRemedy(component, host.host)} To have that done for you, make it exit when a worker does. If that process is meant to end, raise lostWorkerSeconds of application.state.`;
+    const fix = remedy`${restartRemedy(component, host.host)} To have that done for you, make it exit when a worker does. If that process is meant to end, give the application restart: on-failure.`;
     return warn(target, 'lost-worker', message, fix);
   }
   return knowsNoBroker(one)

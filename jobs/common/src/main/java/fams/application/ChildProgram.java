@@ -28,6 +28,8 @@ final class ChildProgram implements Workload {
   private static final long SUSPENDED_MS = 20_000;
   private static final long FIRST_PROBE_MS = 100;
   private static final long PROBE_MS = 2000;
+  /** A worker with a wrong setting fails at once. */
+  private static final long FIRST_WORKERS_MS = 2000;
 
   final OutputTail tail = new OutputTail();
   private final LaunchSettings settings;
@@ -124,10 +126,10 @@ final class ChildProgram implements Workload {
 
   private void watchWorkers() throws InterruptedException {
     Workers workers = new Workers();
-    for (; isRunning(); Thread.sleep(PROBE_MS))
+    for (; isRunning(); Thread.sleep(Launcher.workingMs() < FIRST_WORKERS_MS ? FIRST_PROBE_MS : PROBE_MS))
       Threads.quietly(() -> {
         String pid = LocalFiles.read(pidFile());
-        if (pid != null && !pid.isEmpty()) lostWorkers = workers.observe(Paths.get("/proc", pid.trim()), processes.list(), Launcher.workingMs());
+        if (pid != null && !pid.isEmpty()) lostWorkers = workers.observe(Paths.get("/proc", pid.trim()), processes.list(), Launcher.workingMs(), tail.hasException());
       });
   }
 

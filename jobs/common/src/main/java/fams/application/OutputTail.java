@@ -32,8 +32,16 @@ final class OutputTail {
 
   /** The exception with which the output ends, apart from a few lines of a shutdown; null if there is none. */
   String finalException() {
+    return exceptionInLast(FINAL_LINES);
+  }
+
+  boolean hasException() {
+    return exceptionInLast(MAX_LINES) != null;
+  }
+
+  private String exceptionInLast(int count) {
     String[] plain = text().split("\n", -1);
-    for (int i = plain.length - 1; i >= Math.max(0, plain.length - FINAL_LINES); i--) if (CAUSES[0].matcher(plain[i]).find()) return plain[i];
+    for (int i = plain.length - 1; i >= Math.max(0, plain.length - count); i--) if (CAUSES[0].matcher(plain[i]).find()) return plain[i];
     return null;
   }
 

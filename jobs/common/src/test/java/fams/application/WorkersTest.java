@@ -22,6 +22,7 @@ public class WorkersTest {
   private final Workers workers = new Workers();
   private final List<Path> processes = new ArrayList<>();
   private long ms;
+  private boolean hasException;
 
   private Path process(int pid) {
     return folder.getRoot().toPath().resolve(Integer.toString(pid));
@@ -43,7 +44,7 @@ public class WorkersTest {
 
   private String after(int seconds) {
     String lost = null;
-    for (int i = 0; i < seconds; i += 2) lost = workers.observe(process(1), processes, ms += 2000);
+    for (int i = 0; i < seconds; i += 2) lost = workers.observe(process(1), processes, ms += 2000, hasException);
     return lost;
   }
 
@@ -79,6 +80,17 @@ public class WorkersTest {
   }
 
   @Test
+  public void reportsAWorkerOfAScriptThatEndsSoonWithAnException() throws IOException {
+    start(1, 0, "dash");
+    start(2, 1, "python3");
+    start(3, 1, "python3");
+    after(2);
+    end(3);
+    hasException = true;
+    assertEquals(ONE_FOR_40_S, after(40));
+  }
+
+  @Test
   public void findsTheWorkersOfAForkServerBehindAStartScript() throws IOException {
     start(1, 0, "bash");
     start(2, 1, "python3");
@@ -95,7 +107,7 @@ public class WorkersTest {
     start(1, 0, "dash");
     start(2, 1, "python3");
     start(3, 1, "curl");
-    after(6);
+    after(50);
     end(3);
     assertNull(after(100));
     start(4, 1, "gzip");
