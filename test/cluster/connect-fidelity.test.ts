@@ -74,6 +74,18 @@ describeCluster('the copy of a table', { ...options, deploy: 'nothing' }, ({ bed
     await fams.succeed('connectors');
   });
 
+  it('is reported after a migration has replaced the table, and is equal after the remedy', async () => {
+    const swap = 'CREATE TABLE copy (LIKE orders INCLUDING ALL); INSERT INTO copy SELECT * FROM orders; ALTER TABLE orders RENAME TO old';
+    await postgres.sql('shop', `${swap}; ALTER TABLE copy RENAME TO orders; GRANT SELECT ON orders TO debezium`);
+    await postgres.sql('shop', "INSERT INTO orders (item) VALUES ('unseen')");
+    await awaitFinding('copies no change of public.orders');
+    await postgres.sql('shop', 'ALTER PUBLICATION orders ADD TABLE orders');
+    await postgres.sql('reports', 'TRUNCATE db_public_orders');
+    await fams.succeed('connectors', 'reset', 'orders-db', '--yes');
+    await expectCopyAfter("INSERT INTO orders (item) VALUES ('seen')");
+    await fams.succeed('connectors');
+  });
+
   it('stops before a value that cannot be converted, and continues with the remedy', async () => {
     await postgres.sql('shop', "INSERT INTO orders (item, price) VALUES ('pen', 'NaN')");
     await awaitFinding('decimal.handling.mode: double');

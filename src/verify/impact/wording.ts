@@ -119,7 +119,7 @@ export const WORKLOAD_WORDINGS: Readonly<Record<WorkloadImpactKind, Wording>> = 
   'hot-list-late': minor(() => 'the hot list lags behind'),
   'hot-list-input': minor(() => 'the hot list gets no new views'),
   'connector-stopped': minor(connectors('is not running', 'are not running')),
-  'connector-behind': minor(connectors('is not keeping up', 'are not keeping up')),
+  'connector-behind': minor(connectors('is stalled or lags behind', 'are stalled or lag behind')),
   'connector-skips': minor(connectors('skips records', 'skip records')),
   'standby-behind': minor((targets) => `the standby lags behind${inTopics(targets)}`),
   'group-shared': urgent(

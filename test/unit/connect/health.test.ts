@@ -166,6 +166,7 @@ describe('a connector that Connect reports as running', () => {
       { config: { ...POSTGRES, 'event.converting.failure.handling.mode': 'skip' } },
       /^warn: may drop.*\n.*set it to warn/,
     ],
+    ['has lost a table', { config: POSTGRES, activity: { unpublished: ['public.orders'] } }, /^warn: copies no change of public.orders/],
     ['has its schema history', { config: { 'connector.class': 'MySqlConnector' }, history: { start: 0, end: 4 } }, /^ok/],
     ['has an unreadable schema history', { config: { 'connector.class': 'MySqlConnector' }, history: null }, /^unknown: the offsets of/],
     ['works on with an emptied schema history', { config: { 'connector.class': 'MySqlConnector' } }, /^warn: will fail at its next start/],

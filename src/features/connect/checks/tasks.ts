@@ -18,7 +18,7 @@ export const connectTasks = check({
     'Judges each connector by what its tasks commit, because Connect also reports RUNNING when nothing flows. A failed task, and a task on ' +
     'a worker that does not respond, are critical. These are warnings: a task that was restarted repeatedly, until it has committed more ' +
     'than the failed run or run for steadySeconds; a task that keeps logging exceptions; a task that has been starting, or waiting for a topic, for ' +
-    'waitSeconds; a source whose heartbeats have stopped for stalledSeconds and three intervals; a sink with consumer lag whose offsets ' +
+    'waitSeconds; a source whose heartbeats have stopped for stalledSeconds and three intervals, or whose PostgreSQL publication lacks a table that it names; a sink with consumer lag whose offsets ' +
     'have not advanced for stalledSeconds; a sink that does not read a topic that its config selects; and a sink whose lag has grown in ' +
     'each of the last minutes, by growingLagRecords in all, or has stayed above that number and risen by as much again. ' +
     'A source without heartbeats that writes nothing is taken to have no input.',

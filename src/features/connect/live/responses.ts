@@ -78,6 +78,7 @@ export const activitySchema: z.ZodType<readonly TaskActivity[]> = z.array(
     runningMs: z.number(),
     starting: z.boolean(),
     warning: z.string().nullable(),
+    unpublished: z.array(z.string()).exactOptional(),
     readAgeMs: z.number().nullable(),
     offsetAgeMs: z.number().nullable(),
     saturatedBytesPerSecond: z.number().nullable().exactOptional(),

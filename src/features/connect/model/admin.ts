@@ -52,6 +52,8 @@ export interface TaskActivity {
   readonly starting: boolean;
   /** The last warning that the task has logged since it started. */
   readonly warning: string | null;
+  /** The tables of table.include.list that its PostgreSQL publication lacks. */
+  readonly unpublished?: readonly string[];
   /** Time since a sink task last read a record, or started. */
   readonly readAgeMs: number | null;
   /** Time since a source task last changed an offset; null if it has written none. */

@@ -1,6 +1,7 @@
 // Judges a source by its state and its heartbeats. Without heartbeats, one that is frozen cannot be told from one that has nothing to read.
 import { stateTopicsOf } from '../../model/plugin-clients.js';
 import { conditional, destroys, remedy } from '../../../../model/checks/remedy.js';
+import { formatList } from '../../../../util/text.js';
 import type { DeployedConnector, StateTopicOffsets } from '../../model/admin.js';
 import { profileOf } from '../../model/plugins/registry.js';
 import { checkAndRestart, secondsText, warning, type Limits, type Problem, type Unit } from './problem.js';
@@ -24,6 +25,13 @@ export function judgeState(
     if (range === undefined || range.start < range.end) return [];
     return [warning(`will fail at its next start, because topic ${name} has lost its records`, fix)];
   });
+}
+
+export function judgePublication({ name }: DeployedConnector, tasks: readonly Unit[]): readonly Problem[] {
+  const tables = tasks.flatMap(({ activity }) => activity?.unpublished ?? []);
+  if (tables.length === 0) return [];
+  const fix = remedy`If a migration has replaced or renamed it, add it with ALTER PUBLICATION or correct table.include.list. Then empty its copy, and run ${conditional(destroys('fams-ops connectors reset', name))}, which copies everything again.`;
+  return [warning(`copies no change of ${formatList(tables)}, which its publication lacks`, fix)];
 }
 
 export function judgeSource({ name, config }: DeployedConnector, tasks: readonly Unit[], limits: Limits): readonly Problem[] {

@@ -12,7 +12,7 @@ import { rootCauseOf } from '../../model/root-cause.js';
 import { checkAndRestart, HEALTH_LIMITS, warning, type Limits, type Problem, type Unit } from './problem.js';
 import { activitiesOf, countRejections, judgeRejections, REJECTION_LIMITS, type Rejections } from './rejections.js';
 import { judgeSink, withBlockedRecord, lagOfPartitions } from './sink.js';
-import { judgeSource, judgeState } from './source.js';
+import { judgePublication, judgeSource, judgeState } from './source.js';
 import { judgeUnit } from './task.js';
 import { featureConnectorOf } from '../../model/feature-connectors.js';
 import type { ResolvedCluster } from '../../../../model/resolved.js';
@@ -79,7 +79,12 @@ export function summarizeProgress(
   const partitions = groups && (groups.find((group) => group.name === sinkGroupOf(connector))?.partitions ?? []);
   const judgeFlow = (): readonly Problem[] => {
     if (tasks.length === 0 && featureConnectorOf(name)?.mayHaveNoTasks !== true) return [warning('has no tasks', checkAndRestart(name))];
-    if (type !== 'sink') return [...judgeSource(connector, tasks, limits), ...judgeState(connector, tasks, state.stateTopics)];
+    if (type !== 'sink')
+      return [
+        ...judgePublication(connector, tasks),
+        ...judgeSource(connector, tasks, limits),
+        ...judgeState(connector, tasks, state.stateTopics),
+      ];
     const commitIntervalMs = Number(instancesOf(resolved, CONNECT)[0]?.settings.config['offset.flush.interval.ms'] ?? COMMIT_INTERVAL_MS);
     return judgeSink(connector, tasks, { ...state, partitions, topics: state.topics ?? [], commitIntervalMs }, limits);
   };

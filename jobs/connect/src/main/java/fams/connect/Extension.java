@@ -21,10 +21,12 @@ import org.slf4j.LoggerFactory;
 public final class Extension implements ConnectRestExtension {
   private static final Logger LOG = LoggerFactory.getLogger(Extension.class);
   private static final long POLL_SECONDS = 2;
+  private static final long PUBLICATION_SECONDS = 30;
 
-  /** Two threads, because the restarter blocks while the brokers are down. */
+  /** Three threads, because the restarter blocks while the brokers are down, and a database can hang. */
   private ScheduledExecutorService timer;
   private URI self;
+  private String secrets;
 
   /** The REST resource. */
   @Path("/fams-ops/tasks")
@@ -59,30 +61,32 @@ public final class Extension implements ConnectRestExtension {
   @Override
   public void configure(Map<String, ?> config) {
     self = URI.create(config.get("listeners").toString());
+    secrets = String.valueOf(config.get("config.providers.secret.param.directory"));
   }
 
   @Override
   public void register(ConnectRestExtensionContext context) {
     context.configurable().register(Tasks.class).register(ResponseRedaction.class);
-    timer = Executors.newScheduledThreadPool(2, job -> {
+    timer = Executors.newScheduledThreadPool(3, job -> {
       Thread thread = new Thread(job, "fams-ops-extension");
       thread.setDaemon(true);
       return thread;
     });
-    repeat(Progress::sample);
-    repeat(Worker.crashGuard()::tick);
-    repeat(new Restarter(context.clusterState(), self)::poll);
+    repeat(POLL_SECONDS, Progress::sample);
+    repeat(POLL_SECONDS, Worker.crashGuard()::tick);
+    repeat(POLL_SECONDS, new Restarter(context.clusterState(), self)::poll);
+    repeat(PUBLICATION_SECONDS, new Publications(context.clusterState(), secrets)::poll);
   }
 
   /** The executor would never run a job again that has thrown once. */
-  private void repeat(Job job) {
+  private void repeat(long seconds, Job job) {
     timer.scheduleWithFixedDelay(() -> {
       try {
         job.run();
       } catch (Exception e) {
         if (!timer.isShutdown()) LOG.warn("Could not inspect the tasks; retrying: {}", e.toString());
       }
-    }, POLL_SECONDS, POLL_SECONDS, TimeUnit.SECONDS);
+    }, seconds, seconds, TimeUnit.SECONDS);
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
@@ -31,6 +32,11 @@ final class TaskActivity {
   private static final int MAX_FAILURES = 20;
   private static final int LAG_MINUTES = 5;
   private static final long MINUTE_MS = 60_000;
+
+  /** The connector's class; null until the task has started here. */
+  volatile Class<?> plugin;
+  /** See {@link Publications}. */
+  volatile List<String> unpublished = List.of();
 
   private TaskRun run = new TaskRun(false);
   /** Whether the current run is starting or running. Connect reports the failure of the previous run until the start is complete. */
@@ -87,6 +93,7 @@ final class TaskActivity {
     run = new TaskRun(isSink);
     records = null;
     warning = null;
+    unpublished = List.of();
     isStarting = true;
   }
 
@@ -181,6 +188,7 @@ final class TaskActivity {
     report.put("rejectedInARow", rejectedSinceProgress);
     report.put("rejection", rejection);
     report.put("lagByMinute", new ArrayList<>(lags));
+    report.put("unpublished", unpublished);
     run.addTo(report);
     return report;
   }

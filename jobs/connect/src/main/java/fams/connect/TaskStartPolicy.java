@@ -40,6 +40,7 @@ public final class TaskStartPolicy implements ConnectorClientConfigOverridePolic
     if (request.clientType() == ClientType.CONSUMER) setSessionTimeout(request.clientProps());
     if (request.clientType() == (isSink ? ClientType.CONSUMER : ClientType.PRODUCER)) {
       Progress.onStart(id, isSink);
+      TaskActivity.of(id).plugin = request.connectorClass();
       admit(id);
     } else if (isSink && request.clientType() == ClientType.PRODUCER) {
       TaskActivity.of(id).run().onDeadLetterProducer();
