@@ -132,6 +132,11 @@ describeCluster('the files of a plain program', options, ({ bed }) => {
     await expectExactTotal(east);
   });
 
+  it('stay in a restore of the whole backup once the program has started, and the plan says so', async () => {
+    const { applications } = (await east.fams.succeed('restore', second, '--plan')).result;
+    expect(applications.flatMap(({ warnings }) => warnings).join()).toContain('its state in the backup is not restored');
+  });
+
   it('follow a failover', async () => {
     await west.fams.succeed('provision');
     await west.issuePassword();

@@ -1,6 +1,7 @@
 import {
   asDrift,
   asRootCause,
+  changes,
   CLUSTER_FINDING_TARGET,
   conditional,
   crit,
@@ -14,7 +15,8 @@ import {
 import { pluralize } from '../../util/text.js';
 import type { Finding } from '../../model/check.js';
 import type { DataDir } from '../../model/component.js';
-import type { HostFacts, DataDirIdentity } from '../../model/facts.js';
+import type { FactsByHost, HostFacts, DataDirIdentity } from '../../model/facts.js';
+import type { ResolvedCluster } from '../../model/resolved.js';
 import { findDamagedKraftFiles } from '../../kafka/index.js';
 import { parseJsonObject } from '../../util/json.js';
 import { flatMapWithFacts } from '../../model/queries/instances.js';
@@ -38,10 +40,11 @@ export const hostIdentity = check({
     'generation than kafka.version specifies, that is the only finding.',
   judge: ({ facts }, resolved, placed) => {
     const [otherGeneration] = checkDataMatchesKafkaVersion(resolved, facts);
-    if (otherGeneration !== undefined) {
-      const services = placed.map(({ instance }) => `${instance.host.name}/${instance.component}`);
+    const services = placed.map(({ instance }) => `${instance.host.name}/${instance.component}`);
+    if (otherGeneration !== undefined)
       return [asRootCause(services, crit(CLUSTER_FINDING_TARGET, null, otherGeneration.message, otherGeneration.todo.join(' ')))];
-    }
+    if (isBlank(resolved, facts))
+      return [asRootCause(services, crit(CLUSTER_FINDING_TARGET, null, 'no host has this cluster or its data', BLANK_FIX))];
     const findings = flatMapWithFacts(placed, facts, (node, host) => {
       const { instance, layout, running, onDisk } = node;
       const target = `${host.host}/${instance.component}`;
@@ -76,6 +79,18 @@ export const hostIdentity = check({
     return [ok(CLUSTER_FINDING_TARGET, findings.length, `${pluralize(findings.length, 'identity file')} verified`)];
   },
 });
+
+const BLANK_FIX = remedy`Run ${ops.provision}, which creates an empty cluster. If this one had data, first check that its disks are mounted, and afterwards run ${conditional(changes('fams-ops restore DIR'))} before ${conditional(ops.launch)}.`;
+
+/** A cluster that was never provisioned looks the same as one whose hosts have all lost their disks. */
+const isBlank = ({ placed }: ResolvedCluster, facts: FactsByHost): boolean =>
+  placed.some(({ layout }) => layout.dataDirs.length > 0) &&
+  placed.every(({ instance, layout }) => {
+    const host = facts.get(instance.host.name);
+    return (
+      host?.services[instance.component]?.state === 'absent' && layout.dataDirs.every(({ path }) => host.dirs[path]?.kind === 'absent')
+    );
+  });
 
 /** Reports a data directory that a service uses, or will use on its next start, but that is not in the inventory. */
 const unlistedDirFinding = (target: string, path: string, { host }: HostFacts, isRunning: boolean): Finding =>

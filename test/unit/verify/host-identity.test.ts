@@ -6,6 +6,7 @@ import type { DirFacts, HostFacts } from '../../../src/model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../src/model/resolved.js';
 import { hostIdentity } from '../../../src/verify/checks/identity.js';
 import { type Answers, brief, healthy, hostFacts, read, reportsOf, resolvedCluster, withHost } from '../../support/fixtures/evidence.js';
+import { service } from '../../support/fixtures/service-facts.js';
 
 const resolved = resolvedCluster();
 
@@ -40,6 +41,18 @@ describe('host.identity', () => {
     const reports = withIdentity(record);
     expect(brief(reports)).toEqual(['crit n2/kafka']);
     expect(reports[0]?.message).toMatch(message);
+  });
+
+  it('has one remedy, with the restore, if no host has anything left', () => {
+    const blank = resolved.cluster.hosts.reduce((answers, { name }) => {
+      const facts = hostFacts(resolved, name);
+      const dirs = Object.fromEntries(Object.keys(facts.dirs).map((path) => [path, { kind: 'absent', disk: null } as const]));
+      const services = { kafka: service({ state: 'absent' }), zookeeper: service({ state: 'absent' }) };
+      return withHost(answers, 'facts', name, read({ ...facts, dirs, services }));
+    }, healthy(resolved));
+    const reports = reportsOf(hostIdentity, blank, resolved);
+    expect(brief(reports)).toEqual(['crit cluster']);
+    expect(reports[0]?.fix).toMatch(/provision.*restore DIR.*before.*launch/);
   });
 
   it('is critical if the directory is missing', () => {

@@ -51,6 +51,13 @@ function consequenceLines(consequences: readonly Consequence[], detail: Detail):
   ];
 }
 
+/** These are no cause of anything in the headline. */
+const JOB_PROBLEMS = new Map([
+  ['monitor.backup', 'The backup is not up to date'],
+  ['monitor.backup-gap', 'The backup has missed records'],
+  ['monitor.off-site', 'The off-site copy is not up to date'],
+]);
+
 /** The state of the cluster now, then the problem unless that names it. Every title has `fams-ops`, for a bot that requires a keyword. */
 export function titleOf({ cluster, headlines, notices: [first] }: Pick<Message, 'cluster' | 'headlines' | 'notices'>): string {
   const [problem] = first?.problems ?? [];
@@ -59,6 +66,8 @@ export function titleOf({ cluster, headlines, notices: [first] }: Pick<Message, 
   const label = `[fams-ops] ${labelOf(first)} ${problem.cluster}:`;
   if (first.event === 'resolved') return `${label} ${nameOf(problem)}. Now ${headline}`;
   const start = `${label} ${headline}`;
+  const ofJob = JOB_PROBLEMS.get(problem.check);
+  if (ofJob !== undefined) return `${start} ${ofJob}: ${nameOf(problem)}`;
   return problem.isInHeadline && problem.cluster in headlines ? start : `${start} Cause: ${nameOf(problem)}`;
 }
 

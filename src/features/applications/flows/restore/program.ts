@@ -55,8 +55,11 @@ export async function planProgramRestore(
   }
   const readsSelected = chosen.description.groups.some(({ offsets }) => offsets.some(({ topic }) => context.topics.includes(topic)));
   const isAffected = inputs.length > 0 || (!files.hasState && (context.isWholeBackup || readsSelected));
-  if (!isAffected) return unchanged(name);
   const goBack = `To go back to its saved state and offsets, run "fams-ops stop ${name}", and restore with --applications ${name}.`;
+  if (!isAffected)
+    return context.isWholeBackup && hasSurvived
+      ? unchanged(name, `It keeps its files on ${current.host}, so its state in the backup is not restored. ${goBack}`)
+      : unchanged(name);
   if (hasSurvived)
     return unchanged(
       name,
