@@ -12,6 +12,7 @@ export type ClientImpactKind =
   | 'logins-fail'
   | 'no-quorum'
   | 'clients-unknown'
+  | 'primary-unknown'
   | 'clients-unchecked'
   | 'unreachable-from-here'
   | 'all-unreachable-from-here'

@@ -63,6 +63,15 @@ describeCluster('an application of a pair', options, ({ bed }) => {
     await expectExactTotals(west);
   });
 
+  it('is reported if only the old primary declares it', async () => {
+    const left = { name: 'left', type: 'command', file: 'left.sh', user: 'shop' } as const;
+    writeBesideInventory(east.fams, left.file, '#!/bin/sh\n');
+    await east.fams.writeInventory({ applications: [...both.applications, left] });
+    expect((await west.fams.run('verify')).result.impact.headline).toContain('application left is not launched');
+    await east.fams.writeInventory();
+    await west.fams.succeed('verify', '--only', 'mirror.users');
+  });
+
   it('comes back with the newer state, and has written each order once', async () => {
     await west.fams.succeed('stop', 'totals');
     await send(west);

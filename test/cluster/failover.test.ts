@@ -175,6 +175,7 @@ describeCluster('a standby cluster', { hosts: 2, generation: KAFKA_4, deploy: 'n
     await west.fams.fail(5, 'RISK_REFUSED', 'failover', '--source-lost', '--yes');
     const takeover = manual('failover -i west.yaml --source-lost --allow data-loss');
     const [roles] = (await west.fams.run('verify', '--only', 'mirror.roles')).result.checks.filter(({ id }) => id === 'mirror.roles');
+    expect((await west.fams.run('verify')).result.impact.headline).toMatch(/^the primary cannot be read, so its clients may be affected/);
     expect(roles?.fix).toContain(`"fams-ops ${takeover.join(' ')} -i ${west.fams.inventory}"`);
     const { result } = await west.fams.succeed(...takeover, '--yes');
     expect(result.topics).toEqual([{ name: 'orders', lastCopied: expect.stringMatching(/^\d{4}-/) as string }]);

@@ -46,6 +46,7 @@ export class SimulatedCluster {
   /** The inventory. */
   mirror: PairMember['cluster']['mirror'];
   declared: readonly Topic[] = [];
+  applications: NonNullable<Cluster['applications']> = [];
   thresholds: Cluster['thresholds'] = {};
   sinkGroups: readonly string[] = [];
   defaults: Config = {
@@ -171,7 +172,13 @@ export class SimulatedCluster {
     let known = this.stored;
     return {
       name: this.name,
-      cluster: { name: this.name, file: `${this.name}.yaml`, topics: this.declared, ...(this.mirror && { mirror: this.mirror }) },
+      cluster: {
+        name: this.name,
+        file: `${this.name}.yaml`,
+        topics: this.declared,
+        applications: this.applications,
+        ...(this.mirror && { mirror: this.mirror }),
+      },
       clusterId: this.name,
       brokerHosts: this.isUp || this.isFrozen ? [this.name] : [],
       now: this.now,

@@ -25,6 +25,7 @@ const IMPLIED: Readonly<Partial<Record<ImpactKind, readonly ImpactKind[]>>> = {
   'test-writes-fail': UNKNOWN_CLIENTS,
   'broker-unusable': ['test-writes-fail', ...UNKNOWN_CLIENTS],
   'clients-unknown': ['clients-unchecked', 'unreachable-from-here', 'all-unreachable-from-here'],
+  'primary-unknown': ['standby-unknown'],
   'connect-down': ['connector-failed', 'connector-behind', 'connector-unknown'],
   'standby-incomplete': ['standby-behind', 'standby-unknown'],
   'hot-list-stale': ['hot-list-unknown', 'hot-list-late', 'hot-list-input'],

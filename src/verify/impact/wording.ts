@@ -53,7 +53,10 @@ const after =
   (targets: readonly string[]): readonly string[] =>
     targets.flatMap((target) => (target.startsWith(prefix) ? [target.slice(prefix.length)] : []));
 
-const applications = named('application', (targets) => components(targets).filter(isApplication).map(applicationNameOf));
+const applications = named('application', (targets) => [
+  ...components(targets).filter(isApplication).map(applicationNameOf),
+  ...after('application ')(targets),
+]);
 const connectors = named('connector', after('connector '));
 const users = named('user', (targets) => ['user ', 'User:'].flatMap((prefix) => after(prefix)(targets)));
 const groups = named('consumer group', (targets) => targets.map((target) => target.slice(0, target.lastIndexOf('/'))));
@@ -71,6 +74,7 @@ export const CLIENT_WORDINGS: Readonly<Record<ClientImpactKind, Wording>> = {
   'logins-fail': urgent(users('cannot log in to every broker', 'cannot log in to every broker')),
   'no-quorum': urgent(() => 'the metadata quorum is lost'),
   'clients-unknown': urgent(() => 'whether clients are affected is unknown'),
+  'primary-unknown': urgent(() => 'the primary cannot be read, so its clients may be affected'),
   'clients-unchecked': minor(() => 'whether clients are affected was not checked'),
   'all-unreachable-from-here': minor(() => 'clients on this machine cannot reach any broker'),
   'unreachable-from-here': minor(() => 'clients on this machine cannot reach every broker'),

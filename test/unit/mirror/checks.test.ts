@@ -4,6 +4,7 @@ import { AppError } from '../../../src/errors/app-error.js';
 import { PartitionFaults, type PartitionFault } from '../../../src/features/mirror/model/member.js';
 import { APPLICATION, grant } from '../../mirror-model/cluster.js';
 import { expectRefusal, idleWorld, intercept, ORDERS, RECORD } from '../../mirror-model/fixtures.js';
+import { clusterWith } from '../../support/applications/fixtures.js';
 import { mirroredWorld, succeed, World } from '../../mirror-model/world.js';
 
 describe('verify', () => {
@@ -114,6 +115,16 @@ describe('verify', () => {
     expect(await findings(world, 'mirror.roles')).toMatch(/^unknown .*"fams-ops failover --source-lost --allow data-loss -i \S*west/);
     await succeed(world.failover(world.west, 'source-lost'));
     expect(await findings(world, 'mirror.roles')).not.toContain('--source-lost');
+  });
+
+  it('names an application that a failover has left behind, until the new primary declares it', async () => {
+    const world = await idleWorld();
+    world.east.applications = clusterWith({}).applications ?? [];
+    expect(await findings(world, 'mirror.users')).toBe('');
+    await succeed(world.failover(world.west));
+    expect(await findings(world, 'mirror.users')).toMatch(/^warn application totals runs nowhere.*Add it to west.yaml/);
+    world.west.applications = world.east.applications;
+    expect(await findings(world, 'mirror.users')).toBe('');
   });
 
   it('has no lag while both clusters are primaries', async () => {

@@ -211,3 +211,16 @@ it('does not count an instance as lost whose state is unknown', () => {
   const unread = finding('unknown', 'application.state', 'n1/app-api');
   expect(impactIn(healthy(resolved), [unread], both).headline).toBe('application api works on at least 1 of 2 hosts. Kafka is healthy.');
 });
+
+it('does not call Kafka healthy on a standby whose primary cannot be read', () => {
+  const lost = [finding('unknown', 'mirror.roles', 'cluster', 'primary-unknown'), finding('unknown', 'mirror.lag', 'cluster')];
+  expect(impactIn(healthy(resolved), lost)).toEqual({
+    headline: 'the primary cannot be read, so its clients may be affected.',
+    isUrgent: true,
+  });
+});
+
+it('names an application that a failover has left behind', () => {
+  const left = finding('warn', 'mirror.users', 'application api', 'left-behind');
+  expect(impactIn(healthy(resolved), [left]).headline).toBe('application api is not launched. Kafka is healthy.');
+});

@@ -1,5 +1,6 @@
 import type { Feature } from '../../../feature.js';
 import { recordedMirrorOf } from '../../mirror/model/record.js';
+import { FIRST_EPOCH } from '../../mirror/model/state.js';
 import { readMirrorState } from '../../mirror/plan/hooks.js';
 import type { Cluster, Host } from '../../../model/cluster.js';
 import type { FactsByHost } from '../../../model/facts.js';
@@ -48,8 +49,6 @@ function statePathsOf(name: string, cluster: Cluster, host: Host, hasLayout: boo
     ...(hasLayout ? [pinned, previous, beforeDone] : ofLayout),
   ];
 }
-
-const FIRST_EPOCH = 1;
 
 /** Follows from the role, so that no interrupted failover can leave the applications unexpected. */
 export function applicationsAfterFailover(cluster: Cluster, facts: FactsByHost): readonly string[] {

@@ -2,6 +2,7 @@
 import { formatList, pluralize, escapeInvisibleChars } from '../../../util/text.js';
 import { check, CLUSTER_FINDING_TARGET as CLUSTER, crit, ok, unknown, warn, okFindingWithAdvice } from '../../../model/checks/check.js';
 import { changes, conditional, destroys, ops, reads, remedy } from '../../../model/checks/remedy.js';
+import { FIRST_EPOCH } from '../model/state.js';
 import type { Check, Finding } from '../../../model/check.js';
 import type { MirrorFlow, MirrorStatus, OrphanedTopic, MemberStatus } from './status.js';
 import { mirrorGroups } from './groups.js';
@@ -19,6 +20,20 @@ const fencedFinding = ({ name, file }: MemberStatus, epoch: number | null): Find
     `${name} denies writes because the other cluster has taken over, and is not its standby yet`,
     remedy`Run ${ops.provision} once both clusters can be reached. If the other one is gone for good, run ${conditional(destroys('fams-ops failover --source-lost --allow data-loss -i', file))}.`,
   );
+
+const PRIMARY_UNKNOWN = 'primary-unknown';
+
+function unknownPeerFinding({ record, file }: MemberStatus, message: string): Finding {
+  if (record?.role !== 'standby')
+    return unknown(
+      CLUSTER,
+      message,
+      remedy`Bring it back, then run ${conditional(ops.provision)} with its inventory. If it is gone for good, see "Standby cluster and failover" in the manual.`,
+    );
+  const takeOver = conditional(destroys('fams-ops failover --source-lost --allow data-loss -i', file));
+  const fix = remedy`Bring it back. To take over without the records that were not yet copied, keep producers away from it and run ${takeOver}.`;
+  return { ...unknown(CLUSTER, message, fix), value: PRIMARY_UNKNOWN };
+}
 
 function judgeRoles({ own, peer, unfinished, isRemoved, refusals }: MirrorStatus): readonly Finding[] {
   const pairMembers = typeof peer === 'string' ? [own] : [own, peer];
@@ -66,16 +81,7 @@ function judgeRoles({ own, peer, unfinished, isRemoved, refusals }: MirrorStatus
         remedy`Add it back, or run ${conditional(changes('fams-ops provision --allow unblock-writes'))}.`,
       ),
     );
-  if (typeof peer === 'string')
-    findings.push(
-      unknown(
-        CLUSTER,
-        `${roles}; the other cluster is unknown: ${peer}`,
-        own.record?.role === 'standby'
-          ? remedy`Bring it back. To take over without the records that were not yet copied, keep producers away from it and run ${conditional(destroys('fams-ops failover --source-lost --allow data-loss -i', own.file))}.`
-          : remedy`Bring it back, then run ${conditional(ops.provision)} with its inventory. If it is gone for good, see "Standby cluster and failover" in the manual.`,
-      ),
-    );
+  if (typeof peer === 'string') findings.push(unknownPeerFinding(own, `${roles}; the other cluster is unknown: ${peer}`));
   else if (pairMembers.some(({ record }) => record === null) && !isRemoved) findings.push(warn(CLUSTER, epoch, roles, PROVISION));
   return findings.length > 0 ? findings : [ok(CLUSTER, epoch, roles)];
 }
@@ -88,6 +94,7 @@ const mirrorRoles = check({
     'Compares the role and the epoch that the hosts of both clusters record, and looks for ACLs that let an application write to a ' +
     'mirrored topic on the standby. Two primaries, as after --source-lost when the old one returns, are critical. So are a standby that ' +
     'accepts writes, and an unfinished failover. A peer that cannot be read is unknown.',
+  impact: ({ value }) => (value === PRIMARY_UNKNOWN ? 'primary-unknown' : null),
   judge: ({ status }) => (status === null ? NO_PAIR : judgeRoles(status)),
 });
 
@@ -141,6 +148,25 @@ const mirrorTopics = check({
   judge: ({ status }) => judgeFlow(status, judgeTopics, 'the mirror has every selected topic and partition'),
 });
 
+const LEFT_BEHIND = 'left-behind';
+
+/** A standby runs no applications, so a failover ends those that only the old primary declares. */
+function judgeLeftApplications({ own, peer }: MirrorStatus): readonly Finding[] {
+  if (typeof peer === 'string' || (own.record?.epoch ?? FIRST_EPOCH) === FIRST_EPOCH) return [];
+  const [standby, primary] = own.record?.role === 'standby' ? [own, peer] : [peer, own];
+  const launch = conditional(changes('fams-ops launch -i', primary.file));
+  return standby.applications
+    .filter((name) => !primary.applications.includes(name))
+    .map((name) =>
+      warn(
+        `application ${name}`,
+        LEFT_BEHIND,
+        `runs nowhere, because ${standby.name} is the standby and the inventory of ${primary.name} does not declare it`,
+        remedy`Add it to ${primary.file}, provision that cluster, and run ${launch}. If it is no longer needed, remove it from ${standby.file}.`,
+      ),
+    );
+}
+
 const mirrorUsers = check({
   ...COMMON,
   id: 'mirror.users',
@@ -149,11 +175,14 @@ const mirrorUsers = check({
   explain:
     'Each user that may read or write a mirrored topic on the primary needs the same ACLs on the standby, and a password, an issued ' +
     'certificate or a common CA in tls.clientCa. None of these is copied. A planned failover is refused while one is missing, ' +
-    'or while the standby still has a supplied password that has changed, or a certificate that the primary has shut out.',
+    'or while the standby still has a supplied password that has changed, or a certificate that the primary has shut out. ' +
+    'After a failover, an application that only the inventory of the standby declares is a warning, because it runs nowhere.',
+  impact: ({ value }) => (value === LEFT_BEHIND ? 'application-absent' : null),
   judge: ({ status }) =>
     judgeFlow(
       status,
       ({ access, otherPasswords = [], uncheckedPasswords = [], staleCredentials = [] }, all) => [
+        ...judgeLeftApplications(all),
         ...staleCredentials.map(({ principal, problem, needsRemoval }) =>
           warn(
             escapeInvisibleChars(principal),

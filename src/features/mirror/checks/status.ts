@@ -46,6 +46,8 @@ export interface MemberStatus {
   readonly writable: readonly string[];
   /** Whether its brokers have denied writes because the peer has taken over. */
   readonly isFenced: boolean;
+  /** The names of those that its inventory declares. */
+  readonly applications: readonly string[];
 }
 
 export interface StatusRequest extends Pick<CompareOptions, 'onProgress'> {
@@ -125,6 +127,7 @@ function memberStatusOf(observed: ObservedMember, peer: PairMember | null): Memb
     record,
     writable: writableTopics(observed, mirrored),
     isFenced: fenceEpochOf(observed.acls) !== null,
+    applications: (member.cluster.applications ?? []).map(({ name }) => name),
   };
 }
 

@@ -14,7 +14,7 @@ import { readRange } from '../../../model/read-range.js';
 export interface PairMember {
   /** The cluster's name, or its inventory file if both clusters have the same name. */
   readonly name: string;
-  readonly cluster: Pick<Cluster, 'name' | 'file' | 'mirror' | 'topics'>;
+  readonly cluster: Pick<Cluster, 'name' | 'file' | 'mirror' | 'topics' | 'applications'>;
   readonly clusterId: string;
   /** The hosts on which a broker runs or is being restarted, whether or not it responds. */
   readonly brokerHosts: readonly string[];

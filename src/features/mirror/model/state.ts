@@ -34,6 +34,8 @@ export interface MirrorSettings {
   readonly topics: readonly string[];
 }
 
+export const FIRST_EPOCH = 1;
+
 /** The content of conf/mirror.json, which every host of a cluster has. */
 export interface MirrorRecord {
   /** `none`: the mirror was removed. The file stays, so that a host that was down cannot bring the old role back. */
