@@ -170,15 +170,10 @@ export class SimulatedCluster {
         ? Promise.resolve(new Map<string, number>())
         : call(() => new Map(partitions.map((one) => [partitionName(one), value(this.log(one))])));
     let known = this.stored;
+    const { name, declared, applications, mirror } = this;
     return {
-      name: this.name,
-      cluster: {
-        name: this.name,
-        file: `${this.name}.yaml`,
-        topics: this.declared,
-        applications: this.applications,
-        ...(this.mirror && { mirror: this.mirror }),
-      },
+      name,
+      cluster: { name, file: `${name}.yaml`, topics: declared, applications, ...(mirror && { mirror }) },
       clusterId: this.name,
       brokerHosts: this.isUp || this.isFrozen ? [this.name] : [],
       now: this.now,
