@@ -32,15 +32,15 @@ case $release in
   *) die 2 "no Debian release '$release': 12 or 13" ;;
 esac
 packages=openssh-server,libfaketime
+# The Node binary that suites copy to python and workstation hosts needs libatomic1.
 case $name in
   bare) ;;
   java) packages+=,default-jre-headless ;;
-  # The Node binary that a suite copies to these hosts needs libatomic1.
   python) packages+=,default-jre-headless,python3,libatomic1 ;;
   uutils) packages+=,rust-coreutils ;;
   systemd) packages+=,default-jre-headless,systemd-sysv,libpam-systemd,dbus-user-session,cron ;;
   sudo) packages+=,default-jre-headless,systemd-sysv,libpam-systemd,dbus-user-session,cron,sudo,sudo-rs ;;
-  workstation) packages+=,systemd-sysv,libpam-systemd,dbus-user-session,cron,sudo,curl,prometheus,prometheus-node-exporter,restic ;;
+  workstation) packages+=,systemd-sysv,libpam-systemd,dbus-user-session,cron,sudo,curl,prometheus,prometheus-node-exporter,restic,libatomic1 ;;
   *) die 2 "no root file system called '$name': java, bare, uutils, systemd, sudo or workstation" ;;
 esac
 
