@@ -1,4 +1,4 @@
-// What a broker has recently logged about its clients.
+// Searches the end of a broker's log for client errors.
 import { loadRemoteScript, requireScriptSuccess } from '../../hosts/session/scripts.js';
 import type { HostEvidenceSource } from '../../model/check.js';
 import { defineHostDataSource, unreadableLogRemedy } from '../../model/checks/check.js';

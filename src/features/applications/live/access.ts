@@ -35,7 +35,7 @@ const UNKNOWN_TOPIC =
 const unknownTopicsIn = (line: string): readonly string[] =>
   [...line.matchAll(UNKNOWN_TOPIC)].flatMap(([, java, librdkafka, other]) => java ?? librdkafka ?? other ?? []);
 
-/** What Java's client, librdkafka, kafkajs and the Python clients report when they give a record up. */
+/** The delivery errors of Java's client, librdkafka, kafkajs and the Python clients. */
 const TOO_LARGE = /RecordTooLargeException|MessageSizeTooLarge|M(SG_SIZE|ESSAGE)_TOO_LARGE|Message size too large/;
 const TIMED_OUT = /Expiring \d+ record|_MSG_TIMED_OUT|Local: Message timed out/;
 
