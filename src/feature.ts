@@ -5,6 +5,7 @@ import type { MergeKeys } from './inventory/include/keys.js';
 import type { Check, CheckReport } from './model/check.js';
 import type { Cluster, ComponentName, Host, HostName, Topic } from './model/cluster.js';
 import type { DeploymentTier } from './model/component.js';
+import type { Deployment } from './model/deployments.js';
 import type { FactsByHost } from './model/facts.js';
 import type { TopicDeletionBlocker } from './model/kafka-admin.js';
 import type { Stage } from './model/plan/action.js';
@@ -74,6 +75,8 @@ interface PlanHooks {
   readonly inheritedRolesOf: (cluster: Cluster, facts: FactsByHost) => readonly string[];
   /** The roles that a release without a deployment record has launched at some time. */
   readonly formerlyLaunchedRolesOf: (cluster: Cluster, facts: FactsByHost) => readonly ComponentName[];
+  /** Whether a launched instance has state on its host; undefined if the facts do not tell. */
+  readonly hasRoleState: (deployment: Deployment, cluster: Cluster, facts: FactsByHost) => boolean | undefined;
   /** The topics that it creates for itself, outside `Cluster.topics`. */
   readonly internalTopics: readonly string[];
   /** Whether it creates a topic of this name, so that the inventory need not declare it. */

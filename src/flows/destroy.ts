@@ -20,6 +20,8 @@ import { reconcile, type ApplyResult, type ReconcileDecision } from '../run/reco
 import { withCommandRun, type Run } from '../run/run.js';
 import { FEATURES } from '../registry/flows.js';
 import { dryRunDirRemovals, listApplicationData } from '../apply/executors/remove.js';
+import { stateDirOf } from '../apply/journal.js';
+import { forgetLastSeen } from '../run/last-seen.js';
 import { baseDirOf } from '../service-files/paths.js';
 import { escapeInvisibleChars } from '../util/text.js';
 
@@ -44,9 +46,14 @@ export interface DestroyOptions extends ClusterChangeOptions {
 export function destroy(options: DestroyOptions): Promise<Outcome<DestroyResult>> {
   const validate = ({ name }: Cluster): Promise<void> => confirmName(name, options);
   const finish = buildResult(options);
-  return withCommandRun({ command: 'destroy', installs: null, validate, hostPolicy: destroyUnreachablePolicy(options) }, options, (run) =>
-    reconcile(run, { decide: (observation) => decide(options, observation, run), finish }, { ...options, planOnly: false }),
-  );
+  const request = { command: 'destroy', installs: null, validate, hostPolicy: destroyUnreachablePolicy(options) } as const;
+  return withCommandRun(request, options, async (run) => {
+    const { cluster } = run;
+    const outcome = await reconcile(run, { decide: (one) => decide(options, one, run), finish }, { ...options, planOnly: false });
+    if (options.limit.length === 0 || cluster.hosts.every(({ name }) => options.limit.includes(name)))
+      await forgetLastSeen(cluster, stateDirOf(cluster.name, options.env));
+    return outcome;
+  });
 }
 
 /** Every targeted host must be reachable: all of them, or those in --limit. */

@@ -50,6 +50,7 @@ import {
 import { reserveStage } from '../plan/disks/reserve.js';
 import { withRetentionSetFirst } from '../plan/consequences/keep-records.js';
 import { isApplication } from '../model/queries/applications.js';
+import { emptyRebuildConsequences } from '../plan/last-seen.js';
 import { pendingApplicationNotes } from '../plan/pending-applications.js';
 
 export interface ProvisionOptions extends DeployOptions, Omit<ProvisionRequest, 'allow' | 'planOnly'> {
@@ -230,6 +231,7 @@ export function decideProvision(
       ...own.notes,
     ],
     appliesTier: 'storage',
+    consequences: emptyRebuildConsequences(resolved, facts),
     warnings: own.notes,
     needsAnotherRound: needsAnotherRound || own.needsAnotherRound,
     // Topics of a stopped cluster are planned only after it has been started, so a compaction error must then abort the run midway.

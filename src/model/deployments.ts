@@ -7,8 +7,10 @@ export interface Deployment {
   readonly host: HostName;
   /** Set while it is known only from the files of a release that kept no record. */
   readonly isAdopted?: true | undefined;
-  /** Set from a restore or a failover until it is started on this cluster. */
+  /** Set from a rebuild, a restore or a failover until it is started on this cluster. */
   readonly isCarried?: true | undefined;
+  /** Set from a rebuild until it is launched, if it had state on the disks that were lost. */
+  readonly hadState?: true | undefined;
 }
 
 export interface DeploymentRecord {
@@ -17,6 +19,8 @@ export interface DeploymentRecord {
   readonly deployments: readonly Deployment[];
   /** The hosts whose copy cannot be read, if the other copies are no majority. A newer record may then have been missed. */
   readonly damaged: readonly HostName[];
+  /** Set if no host has the cluster that the operator's machine last saw on them. `deployments` is then from that machine. */
+  readonly isLost?: true;
 }
 
 export const NO_DEPLOYMENTS: DeploymentRecord = { sequence: 0, deployments: [], damaged: [] };

@@ -16,18 +16,15 @@ const FORMAT = 1;
 
 export const isStreamingComponent = componentTierFilter(componentSpecs, 'streaming');
 
-const recordSchema = z.object({
-  format: z.literal(FORMAT),
-  sequence: z.int().positive(),
-  deployments: z.array(
-    z.object({
-      component: z.custom<ComponentName>((name) => isString(name) && isStreamingComponent(name)),
-      host: z.string(),
-      isAdopted: z.literal(true).optional(),
-      isCarried: z.literal(true).optional(),
-    }),
-  ),
+export const deploymentSchema = z.object({
+  component: z.custom<ComponentName>((name) => isString(name) && isStreamingComponent(name)),
+  host: z.string(),
+  isAdopted: z.literal(true).optional(),
+  isCarried: z.literal(true).optional(),
+  hadState: z.literal(true).optional(),
 });
+
+const recordSchema = z.object({ format: z.literal(FORMAT), sequence: z.int().positive(), deployments: z.array(deploymentSchema) });
 
 /** In conf/, so that the `destroy` of any release deletes it. */
 export const deploymentRecordPath = (cluster: Cluster, host: Host): string => `${baseDirOf(cluster, host)}/conf/deployments.json`;
@@ -96,6 +93,12 @@ function adoptedDeployments(cluster: Cluster, facts: FactsByHost): readonly Depl
 
 export function formatDeploymentRecord({ sequence, deployments }: Pick<DeploymentRecord, 'sequence' | 'deployments'>): string {
   const sorted = [...new Map(deployments.map((one) => [deploymentName(one), one]))].toSorted(([a], [b]) => (a < b ? -1 : 1));
-  const entries = sorted.map(([, { component, host, isAdopted, isCarried }]) => ({ component, host, isAdopted, isCarried }));
+  const entries = sorted.map(([, { component, host, isAdopted, isCarried, hadState }]) => ({
+    component,
+    host,
+    isAdopted,
+    isCarried,
+    hadState,
+  }));
   return `${JSON.stringify({ format: FORMAT, sequence, deployments: entries })}\n`;
 }

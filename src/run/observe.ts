@@ -15,6 +15,7 @@ import { deployedSecretHash } from '../plan/secret.js';
 import type { ClusterReadCache } from '../verify/reads.js';
 import { resolveClusterFromInventory, type SoftwareBundleIds } from './assumed.js';
 import type { HostConnections } from './connections.js';
+import { withLastSeen } from './last-seen.js';
 import type { FlowOptions } from './options.js';
 import { createReadCache } from './reads.js';
 import { identifySoftwareBundles } from './software.js';
@@ -90,8 +91,9 @@ async function resolveHosts(reads: ClusterReadCache, inputs: ClusterResolveInput
   const identities = await software(facts);
   const secret = (newSecret ? null : deployedSecretHash(reads.resolved, facts)) ?? generatedSecret.sha256;
   const trust = await resolvePki(reads.resolved, facts, reads.live, caRotation, inputs);
-  const resolveWith = (inUse: readonly number[]): Omit<ObservationWithReadCache, 'metadata'> => {
-    const resolved = resolveCluster(reads.resolved.cluster, identities, facts, { [KAFKA_COMPONENT]: inUse }, secret, trust);
+  const resolveWith = async (inUse: readonly number[]): Promise<Omit<ObservationWithReadCache, 'metadata'>> => {
+    const ofHosts = resolveCluster(reads.resolved.cluster, identities, facts, { [KAFKA_COMPONENT]: inUse }, secret, trust);
+    const resolved = await withLastSeen(ofHosts, facts, reads.stateDir);
     return {
       facts,
       factErrors,
@@ -99,12 +101,12 @@ async function resolveHosts(reads: ClusterReadCache, inputs: ClusterResolveInput
       reads: reads.withResolved(filterComponents(resolved, expectedComponentFilter(resolved))),
     };
   };
-  const first = resolveWith([]);
+  const first = await resolveWith([]);
   if (placedInstancesOf(first.resolved, KAFKA_COMPONENT).every(({ instance }) => instance.idSource !== 'assumed'))
     return { ...first, metadata: null };
   // Never reuse a broker id that still appears in a replica assignment.
   const metadata = await readMetadata(first.reads, facts);
-  return { ...(metadata.ok ? resolveWith(assignedBrokerIds(metadata.value)) : first), metadata };
+  return { ...(metadata.ok ? await resolveWith(assignedBrokerIds(metadata.value)) : first), metadata };
 }
 
 async function readAllFacts(reads: ClusterReadCache): Promise<Pick<ClusterObservation, 'facts' | 'factErrors'>> {

@@ -143,7 +143,10 @@ export async function withDeploymentsRecorded<T>(
   const copies = new RecordCopies(plan.observation, context);
   const [started, removed] = [startedBy(plan, run), removedBy(plan, run)];
   const own = { deployments: record.deployments.filter(({ isCarried }) => isCarried !== true) };
-  const added = started.filter(({ component, host }) => !isDeployed(own, component, host));
+  const lostState = { deployments: record.deployments.filter(({ hadState }) => hadState === true) };
+  const added = started
+    .filter(({ component, host }) => !isDeployed(own, component, host))
+    .map((one): Deployment => (isDeployed(lostState, one.component, one.host) ? { ...one, hadState: true } : one));
   const installed = cluster.hosts.filter((host) => hasConfDir(host, plan) && !isDestroyed(host.name, run));
   let deployments = [...record.deployments, ...added];
   await copies.store(deployments, installed, run);

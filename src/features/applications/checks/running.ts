@@ -22,9 +22,10 @@ import { ageByHostClockMs } from '../../streaming/index.js';
 import { formatSecondsOrMinutes } from '../../../model/queries/transactions.js';
 import { readProperties } from '../../../service-files/formats/properties-parser.js';
 import { formatList, pluralize } from '../../../util/text.js';
-import { deletedRecordsRemedy, failingBatchRemedy, holdRemedy } from '../model/remedies.js';
+import { deletedRecordsRemedy, failingBatchRemedy, holdRemedy, resetCommandOf } from '../model/remedies.js';
 import { parseApplicationState, textOnHost, type ApplicationState } from '../model/state.js';
 import { deployedApplicationsOf, stampOn, type DeployedApplication } from '../plan/deployed.js';
+import { lacksFormerState } from '../plan/lost-state.js';
 import { impactOfState } from './impact.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { isCrashLooping, FAST_LOOP_SECONDS } from '../../../model/queries/crash-loops.js';
@@ -54,7 +55,7 @@ const applicationState = check({
     '(crashLoopRestarts restarts, and up for less than steadySeconds, or than twice its last run of up to ten minutes), has not reported its state for silentSeconds, or is held back ' +
     'because its checkpoint is missing or does not fit the cluster, or because it has filled the disk of a broker. With ready, it is critical if ' +
     'the probe has failed for unreadySeconds. It warns if a program without Spark and without restart has exited with 0 after an exception or has ever run for a minute, if it has lacked one of the worker processes that it started with for lostWorkerSeconds, if a file of its state was deleted while it has it open, if an update is unfinished, or has failed, so that an earlier version runs, ' +
-    'and if a failover or a restore has left the application to "fams-ops launch". On a standby, and before the first launch of a new ' +
+    'and if a rebuild, a restore or a failover has left the application to "fams-ops launch". On a standby, and before the first launch of a new ' +
     'cluster, the check is skipped. With every, a failed run is critical. A run that is overdueSeconds late is a warning, and critical ' +
     'after another interval.',
   impact: impactOfState,
@@ -74,13 +75,18 @@ function judgeUndeployed(one: Observed): Finding | null {
 }
 
 /** Null unless it should run, and only `launch` can bring it back. */
-function judgeExpectation(one: Observed, { cluster, deploymentRecord }: ResolvedCluster, facts: FactsByHost): Finding | null {
+function judgeExpectation(one: Observed, resolved: ResolvedCluster, facts: FactsByHost): Finding | null {
+  const { cluster, deploymentRecord } = resolved;
   const { application, placed, host, service, target } = one;
   const { instance } = placed;
   const entry = deploymentRecord.deployments.find(
     (other) => other.component === instance.component && (!hasInstances(application) || other.host === host.host),
   );
   if (entry === undefined || isElsewhere(one) || !hostsOf(application).includes(host.host)) return null;
+  if (lacksFormerState(one, resolved, facts)) {
+    const fix = remedy`Run ${conditional(changes('fams-ops restore DIR'))}, or ${resetCommandOf(application.name)} to start over without the state. Then run ${conditional(ops.launch)}.`;
+    return asRootCause([target], crit(target, service.state, 'is not running, and its state was lost with the disks of the cluster', fix));
+  }
   const needsLaunch = (finding: typeof warn, message: string): Finding =>
     asRootCause([target], finding(target, service.state, message, remedy`Run ${ops.launch}.`));
   if (service.state === 'absent' && entry.isCarried !== true)
@@ -88,7 +94,7 @@ function judgeExpectation(one: Observed, { cluster, deploymentRecord }: Resolved
   const hasNewState =
     applicationsAfterFailover(cluster, facts).length > 0 || stampOn(instance.host, application.name, cluster, facts)?.isMoved === true;
   const isWaiting = service.state === 'absent' || (service.stoppedOnPurpose === true && service.isFinished !== true && hasNewState);
-  return isWaiting ? needsLaunch(warn, 'has not been launched since a restore or a failover') : null;
+  return isWaiting ? needsLaunch(warn, 'has not been launched since a rebuild, a restore or a failover') : null;
 }
 
 /** The message of application.state for a crash loop; null without one. */

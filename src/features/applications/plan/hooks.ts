@@ -9,6 +9,7 @@ import { codeRecordPath, recordedApplicationsOf } from '../model/code-record.js'
 import { applicationPathsOf } from '../model/paths.js';
 import { relocateApplications, withoutApplicationRoles } from '../model/placement.js';
 import { applicationsOf, type Application } from '../model/settings.js';
+import { hasApplicationState } from './lost-state.js';
 
 const runsOn = ({ name }: Application, { roles }: Host): boolean => roles.includes(applicationComponentOf(name));
 
@@ -31,6 +32,7 @@ export const applicationsPlan: Feature['plan'] = {
     isApplication(component) && readMirrorState(cluster, facts).mirror?.record?.role === 'standby',
   inheritedRolesOf: applicationsAfterFailover,
   formerlyLaunchedRolesOf: recordedApplicationsOf,
+  hasRoleState: hasApplicationState,
 };
 
 function statePathsOf(name: string, cluster: Cluster, host: Host, hasLayout: boolean): readonly string[] {

@@ -22,6 +22,7 @@ import {
   unfencedCopyNotes,
   writtenFileWarnings,
 } from './moves.js';
+import { formerStateStamp, lacksFormerState } from './lost-state.js';
 import { planSecrets, type Environment } from './secrets.js';
 import { isOfSeveralHosts, planInstanceAssignment, planRemovedInstances, type RemovedInstances } from './instances.js';
 import { planRollout, type Rollout } from './rollout.js';
@@ -140,6 +141,7 @@ function stagesOf(
     // A stamp precedes the new assignment, because the old assignment may be the only record that a checkpoint has existed.
     stageOf('prepare-applications', 'Prepare the applications', [
       ...[...single, ...several].flatMap((deployed) => planFailoverCount(deployed, cluster, facts)),
+      ...[...single, ...several].filter((one) => lacksFormerState(one, resolved, facts)).map(formerStateStamp),
       ...plans.flatMap(({ move, requests }) => [...requests.actions, ...move.actions]),
       ...rollouts.flatMap(({ retries }) => retries),
     ]),

@@ -94,7 +94,7 @@ export function planCheckpointMove(
   return stampWith(formatStamp(checkpoint, start), needsCheckpoint);
 }
 
-function hasLeftFiles(stateText: string | null): boolean {
+export function hasLeftFiles(stateText: string | null): boolean {
   const written = parseApplicationState(stateText ?? '')?.written;
   return (written?.work ?? written?.elsewhere) !== undefined;
 }

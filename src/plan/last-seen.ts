@@ -1,0 +1,62 @@
+// What the operator's machine last saw of a cluster. It stands in for the deployment record once every host has lost that.
+import type { Cluster, Host } from '../model/cluster.js';
+import type { Deployment, DeploymentRecord } from '../model/deployments.js';
+import type { FactsByHost } from '../model/facts.js';
+import type { Consequence } from '../model/plan/consequence.js';
+import { instanceHoldsData } from '../model/queries/instances.js';
+import type { ResolvedCluster } from '../model/resolved.js';
+import { FEATURES } from '../registry/plan.js';
+import { appliedInventoriesOf } from './applied-inventories.js';
+import { withCarried } from './deployment-record.js';
+
+export interface LastSeen {
+  /** Clusters can share a name, so their hosts tell them apart. */
+  readonly hosts: readonly string[];
+  readonly deployments: readonly Deployment[];
+}
+
+const keyOf = ({ address, home }: Host): string => `${address}:${home}`;
+
+export const isOfCluster = ({ hosts }: LastSeen, cluster: Cluster): boolean => cluster.hosts.some((host) => hosts.includes(keyOf(host)));
+
+type Recorded = Pick<ResolvedCluster, 'cluster' | 'deploymentRecord'>;
+
+const hasRecords = ({ cluster, deploymentRecord: { sequence, deployments, damaged } }: Recorded, facts: FactsByHost): boolean =>
+  sequence + deployments.length + damaged.length > 0 || appliedInventoriesOf(cluster, facts).length > 0;
+
+function hadStateIn({ deployments }: LastSeen, { component, host }: Deployment): boolean {
+  const instances = deployments.filter((one) => one.component === component);
+  return instances.some((one) => one.hadState === true && (one.host === host || instances.length === 1));
+}
+
+const withState = (deployment: Deployment, hadState: boolean): Deployment => (hadState ? { ...deployment, hadState } : deployment);
+
+/** The hosts' own record, unless none of them has any record of the cluster. */
+export function recordAfterLoss(resolved: Recorded, facts: FactsByHost, seen: LastSeen | undefined): DeploymentRecord {
+  const { cluster, deploymentRecord } = resolved;
+  if (seen === undefined || hasRecords(resolved, facts)) return deploymentRecord;
+  const components = seen.deployments.map(({ component }) => component);
+  const deployments = withCarried([], components, cluster).map((one) => withState(one, hadStateIn(seen, one)));
+  return { ...deploymentRecord, deployments, isLost: true };
+}
+
+/** `earlier` if the hosts have nothing newer to tell. */
+export function lastSeenOf(resolved: Recorded, facts: FactsByHost, earlier: LastSeen | undefined): LastSeen | undefined {
+  const { cluster, deploymentRecord: record } = resolved;
+  const isPartial = record.damaged.length > 0 || (record.sequence === 0 && cluster.hosts.some(({ name }) => !facts.has(name)));
+  if (isPartial || !hasRecords(resolved, facts)) return earlier;
+  const deployments = record.deployments.map((one) => {
+    const hasState = FEATURES.map((feature) => feature.hasRoleState?.(one, cluster, facts)).find((known) => known !== undefined);
+    const wasStateful = one.hadState === true || (earlier !== undefined && hadStateIn(earlier, one));
+    return withState({ component: one.component, host: one.host }, hasState ?? wasStateful);
+  });
+  return { hosts: cluster.hosts.map(keyOf), deployments };
+}
+
+export function emptyRebuildConsequences({ deploymentRecord, placed }: ResolvedCluster, facts: FactsByHost): readonly Consequence[] {
+  if (deploymentRecord.isLost !== true || placed.some((one) => instanceHoldsData(one, facts))) return [];
+  const text =
+    'these hosts have lost the cluster that this machine last saw on them, with all its records. If their disks are just not mounted, ' +
+    'mount them instead. Otherwise, run "fams-ops restore DIR" after this, and before "fams-ops launch"';
+  return [{ kind: 'affects-clients', text, terminalQuestion: 'creates an empty cluster in place of a lost one' }];
+}
