@@ -45,7 +45,7 @@ export default class Launch extends BaseCommand<typeof Launch, DeployResult | Se
       summary: "Rotate Spark's shared secret on all hosts and restart Spark.",
       exclusive: ['stop', 'limit', 'without'],
     }),
-    allow: allowFlagShowing('downtime', 'programs', 'older-release'),
+    allow: allowFlagShowing('downtime', 'data-loss', 'programs', 'older-release'),
     without: withoutHostsFlag,
     ...rollingRestartFlags,
   };

@@ -1,5 +1,6 @@
 // What `launch` has started and nothing has removed. The health checks expect all of it, whatever the hosts still have.
 import type { ComponentName, HostName } from './cluster.js';
+import { HOT_LIST_JOB } from './queries/jobs.js';
 
 /** One instance of a component of the streaming tier. */
 export interface Deployment {
@@ -9,7 +10,7 @@ export interface Deployment {
   readonly isAdopted?: true | undefined;
   /** Set from a rebuild, a restore or a failover until it is started on this cluster. */
   readonly isCarried?: true | undefined;
-  /** Set from a rebuild until it is launched, if it had state on the disks that were lost. */
+  /** Set from a rebuild until it is launched, if it had state before. */
   readonly hadState?: true | undefined;
 }
 
@@ -19,8 +20,8 @@ export interface DeploymentRecord {
   readonly deployments: readonly Deployment[];
   /** The hosts whose copy cannot be read, if the other copies are no majority. A newer record may then have been missed. */
   readonly damaged: readonly HostName[];
-  /** Set if no host has the cluster that the operator's machine last saw on them. `deployments` is then from that machine. */
-  readonly isLost?: true;
+  /** Set if no host has a record, and `deployments` is what the operator's machine last saw on them. */
+  readonly isLastSeen?: true;
 }
 
 export const NO_DEPLOYMENTS: DeploymentRecord = { sequence: 0, deployments: [], damaged: [] };
@@ -29,3 +30,7 @@ export const deploymentName = ({ host, component }: Deployment): string => `${ho
 
 export const isDeployed = ({ deployments }: Pick<DeploymentRecord, 'deployments'>, component: ComponentName, host?: HostName): boolean =>
   deployments.some((one) => one.component === component && (host === undefined || one.host === host));
+
+/** Whether the calculator has run before a rebuild, and neither a restore nor a launch has followed. */
+export const hadTotals = ({ deployments }: DeploymentRecord): boolean =>
+  deployments.some(({ component, isCarried, hadState }) => component === HOT_LIST_JOB && isCarried === true && hadState === true);

@@ -1,4 +1,5 @@
 // Plans `start`, `stop` and `restart`, including the stop that precedes `destroy`.
+import { isApplication } from '../model/queries/applications.js';
 import { placedInstancesOf } from '../model/queries/instances.js';
 import type { ComponentName, HostName } from '../model/cluster.js';
 import type { Instance } from '../model/component.js';
@@ -31,7 +32,9 @@ export function planStart(resolved: ResolvedCluster, facts: FactsByHost, isSelec
   return stagesByComponent(resolved, (component, placed) => {
     const runs = running(facts);
     const stopped = placed.filter((placement) => isSelected(placement.instance) && !runs(placement));
-    const expected = placed.filter((placement) => runs(placement) || stopped.includes(placement));
+    // The instances of an application do not depend on each other.
+    const peers = isApplication(component) ? placed.filter(({ instance }) => isSelected(instance)) : placed;
+    const expected = peers.filter((placement) => runs(placement) || stopped.includes(placement));
     return [startStage(component, stopped, expected)];
   });
 }

@@ -33,7 +33,7 @@ export async function withLastSeen(resolved: ResolvedCluster, facts: FactsByHost
   const all = await read(stateDir);
   const earlier = all.find((one) => isOfCluster(one, resolved.cluster));
   await replace(stateDir, resolved.cluster, all, lastSeenOf(resolved, facts, earlier));
-  return { ...resolved, deploymentRecord: recordAfterLoss(resolved, facts, earlier) };
+  return { ...resolved, deploymentRecord: recordAfterLoss(resolved, earlier) };
 }
 
 export const forgetLastSeen = async (cluster: Cluster, stateDir: string): Promise<void> =>

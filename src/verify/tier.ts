@@ -52,6 +52,8 @@ export function summarizeStreamingProblems(reports: readonly CheckReport[], fact
   const stopped = streamingServices(facts, ({ state, isFinished }) => state === 'stopped' && isFinished !== true).map(({ name }) => name);
   if (stopped.length > 0) return remedy`Not running: ${formatList(stopped, 3)}. To start them, run ${ops.launch}.`;
   const more = problems.length === 1 ? '' : `, and ${problems.length - 1} more`;
+  const needsRestore = problems.find(({ commands }) => commands.some(isRestore));
+  if (needsRestore !== undefined) return remedy`${needsRestore.target}: ${needsRestore.message}${more}. ${needsRestore}`;
   const launchFixes = problems.some(({ commands }) => commands.some((command) => isLaunch(command) && !command.conditional));
   return remedy`${worst.target}: ${worst.message}${more}. ${launchFixes ? remedy`To fix this, run ${ops.launch}.` : worst}`;
 }
@@ -64,3 +66,4 @@ const streamingServices = (facts: FactsByHost, matches: (service: ServiceFacts) 
       isStreaming(name) && matches(service) ? [{ name: `${name} on ${host}`, failure: service.failure }] : [],
     ),
   );
+const isRestore = ({ argv }: RemedyCommand): boolean => argv.join(' ') === 'fams-ops restore DIR';

@@ -169,59 +169,20 @@ describeCluster('the files of a plain program', options, ({ bed }) => {
 describeCluster(
   'the files of a scheduled command on Kafka 0.8.2.1',
   { hosts: 1, inventory: { streaming: false }, timeout: 600_000 },
-  ({ bed, fams, faults }) => {
-    const backup = join(bed.home, 'backup');
-    const runs = async (): Promise<number> => (await faults.run(1, ['cat', `${BASE}/checkpoints/job/runs`])).trim().split('\n').length;
-
-    async function provisionOnEmptyDisk(): Promise<void> {
-      await bed.kill(1);
-      await bed.wipe(1);
-      await bed.boot(1);
-      expect(JSON.stringify((await fams.exitWith(1, 'verify', '--fast')).result)).toContain('no host has this cluster');
-      expect(JSON.stringify((await fams.succeed('provision')).result.warnings)).toContain('have lost the cluster');
-      expect(JSON.stringify((await fams.exitWith(1, 'verify', '--fast')).result)).toContain('its state was lost');
-    }
-
+  (cluster) => {
     it('are rebuilt with the cluster', async () => {
+      const { bed, fams, faults } = cluster;
+      const backup = join(bed.home, 'backup');
       writeBesideInventory(fams, 'job.sh', '#!/bin/sh\necho run >>"$FAMS_OPS_CHECKPOINT/runs"\n');
-      const jobs = [
-        { name: 'job', type: 'command' as const, file: 'job.sh', every: '1h' },
-        { name: 'stateless', type: 'command' as const, file: 'stateless.sh', every: '1h' },
-      ];
-      writeBesideInventory(fams, 'stateless.sh', '#!/bin/sh\necho run\n');
-      await fams.writeInventory({ applications: jobs });
+      await fams.writeInventory({ applications: [{ name: 'job', type: 'command', file: 'job.sh', every: '1h' }] });
       await fams.bundle();
       await fams.succeed('launch');
       await fams.succeed('backup', backup);
       await fams.succeed('destroy', '--data', '--confirm', 'fams');
-      expect(JSON.stringify((await fams.succeed('provision')).result)).not.toContain('have lost the cluster');
+      await fams.succeed('provision');
       await fams.succeed('restore', backup, '--yes');
       await fams.succeed('launch');
-      expect(await runs()).toBe(2);
-    });
-
-    it('are missed after the loss of every disk, and the program is held until a restore', async () => {
-      await provisionOnEmptyDisk();
-      const refused = await fams.fail(1, 'NOT_READY', 'launch', '--yes');
-      expect(refused.what).toContain('is missing');
-      expect(refused.what).not.toContain('stateless');
-      await fams.exitWith(1, 'verify', '--fast');
-      await fams.succeed('restore', backup, '--applications', 'job', '--yes');
-      await fams.succeed('launch');
-      expect(await runs()).toBe(2);
-      await fams.succeed('verify', '--fast');
-    });
-
-    it.each([
-      ['restored', ['restore', backup], 2],
-      ['given up', ['applications', 'reset', 'job'], 1],
-    ] as const)('are %s after the loss of every disk, as verify advises', async (_, [command, ...rest], count) => {
-      await provisionOnEmptyDisk();
-      await fams.succeed(command, ...rest, '--yes');
-      await fams.exitWith(3, 'verify', '--fast');
-      await fams.succeed('launch');
-      expect(await runs()).toBe(count);
-      await fams.succeed('verify', '--fast');
+      expect(await faults.run(1, ['cat', `${BASE}/checkpoints/job/runs`])).toMatch(/^run\nrun\n?$/);
     });
   },
 );

@@ -176,16 +176,18 @@ export async function withDeploymentsRecorded<T>(
 
 /**
  * Makes the health checks expect what the source of a restore had launched. Call it under the cluster lock.
+ * @param restored the components whose lost state the restore has brought back
  * @throws AppError COMMAND_FAILED unless a majority has stored it
  */
 export async function carryDeployments(
   components: readonly string[],
+  restored: readonly string[],
   { resolved, facts, live }: DeploymentPlan['observation'] & { readonly live: LiveCluster },
 ): Promise<void> {
-  if (components.length === 0) return;
   const { cluster, deploymentRecord: record } = resolved;
-  const deployments = withCarried(record.deployments, components, cluster);
-  if (deployments.length === record.deployments.length || record.damaged.length > 0) return;
+  const known = record.deployments.map((one) => (restored.includes(one.component) ? { ...one, hadState: undefined } : one));
+  const deployments = withCarried(known, components, cluster);
+  if (formatDeploymentRecord({ ...record, deployments }) === formatDeploymentRecord(record) || record.damaged.length > 0) return;
   const text = formatDeploymentRecord({ sequence: record.sequence + 1, deployments });
   const write = async (host: Host): Promise<boolean> => {
     const context = { session: live.session(host.name), base: baseDirOf(cluster, host), bundles: {}, signal: live.signal };

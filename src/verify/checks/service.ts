@@ -25,7 +25,8 @@ import type { ImpactKind } from '../../model/impact.js';
 import type { FactsByHost, HostFacts, ServiceFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { repairRemedy } from './files.js';
-import { forHost, reads } from '../../model/checks/remedy.js';
+import { hadTotals } from '../../model/deployments.js';
+import { destroys, forHost, reads } from '../../model/checks/remedy.js';
 
 const LIMITS = { recentMinutes: 15, warnRestarts: 2, steadySeconds: 30 };
 
@@ -63,6 +64,8 @@ export const hostService = check({
       ...flatMapWithFacts(placed, facts, (node, host) => {
         const finding = judgeService(node, host, limits);
         if (stopped.length > 1 && stopped.includes(node)) return [{ ...finding, ...startAll }];
+        if (finding.value === 'absent' && isStreamingService(node))
+          return [asRootCause([finding.target], hadTotals(resolved.deploymentRecord) ? { ...finding, ...LOST_TOTALS_REMEDY } : finding)];
         // Only this check knows that the application needs more memory.
         if (isApplication(node.instance.component) && ranOutOfHeap(host.services[node.instance.component] ?? {}))
           return [asRootCause([finding.target], finding)];
@@ -73,6 +76,12 @@ export const hostService = check({
   },
 });
 
+const LOST_TOTALS_REMEDY = remedy`The hot list had totals before the cluster was built again. Unless Kafka's data was kept, run ${conditional(changes('fams-ops restore DIR'))}. Then run ${conditional(ops.launch)}, or without a backup ${conditional(destroys('fams-ops launch --allow data-loss'))}.`;
+
+/** Spark, the producer or the calculator. */
+const isStreamingService = ({ instance: { component } }: PlacedInstance): boolean =>
+  deployCommandOf(component) === 'launch' && !isApplication(component);
+
 function judgeUnprovisioned({ host, components }: Unprovisioned['roles'][number]): Finding {
   const command = components.some((component) => deployCommandOf(component) === 'provision') ? ops.provision : ops.launch;
   return warn(host, 'absent', `has new roles that are not provisioned yet: ${formatList(components)}`, remedy`Run ${command}.`);
@@ -82,7 +91,7 @@ function impactOfService({ target, status, tier, value }: FindingOutcome): Impac
   if (status === 'unknown') return null;
   if (target === CLUSTER_FINDING_TARGET) return 'kafka-down';
   if (!isApplication(target.split('/')[1] ?? ''))
-    return tier === 'streaming' && (value === 'stopped' || value === 'absent') ? 'service-stopped' : null;
+    return tier === 'streaming' && (value === 'stopped' || value === 'absent') ? `service-${value}` : null;
   if (value === 'stopped' || value === 'absent') return `application-${value}`;
   return status === 'crit' ? 'application-down' : 'application-unstable';
 }
@@ -151,8 +160,7 @@ function judgeService(placed: PlacedInstance, host: HostFacts, limits: typeof LI
   if (service.state === 'stopped') {
     const start = remedy`Start it with ${ops.start(component, host.host)}.`;
     if (service.stoppedOnPurpose !== true) return warn(target, 'stopped', 'is stopped', start);
-    const hasRole = deployCommandOf(component) === 'launch' && !isApplication(component);
-    return warn(target, 'stopped', 'was stopped intentionally', hasRole ? RELAUNCH_REMEDY : start);
+    return warn(target, 'stopped', 'was stopped intentionally', isStreamingService(placed) ? RELAUNCH_REMEDY : start);
   }
   if (service.state === 'starting') {
     if (isScheduledApplication(placed) && service.restarts === 0 && cause === null) return ok(target, 'starting', 'is about to start');

@@ -3,7 +3,7 @@ import type { Check, CheckEvidence, CheckReport } from '../../model/check.js';
 import { AppError } from '../../errors/app-error.js';
 import { brokerMetadataResponses, metadata } from '../../kafka/live.js';
 import { kafkaGenerationOf } from '../../kafka/index.js';
-import { CLUSTER_FINDING_TARGET, impactOfFinding, sshLoginTimeSource } from '../../model/checks/check.js';
+import { CLUSTER_FINDING_TARGET, facts, impactOfFinding, sshLoginTimeSource } from '../../model/checks/check.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ImpactKind } from '../../model/impact.js';
 import type { ClusterMetadata } from '../../model/observed.js';
@@ -166,9 +166,14 @@ function effectsOnBrokers(
   { evidence, resolved }: Observation,
 ): readonly Effect[] {
   const hosts = instancesOf(resolved, KAFKA_COMPONENT).map(({ host }) => host.name);
+  const isAbsent = (host: HostName): boolean => {
+    const read = evidence.hosts(facts).get(host);
+    return read?.ok === true && read.value.services[KAFKA_COMPONENT]?.state === 'absent';
+  };
   const isDown = (host: HostName): boolean =>
     lostHosts.get(host) === 'down' ||
-    (downServices.includes(`${host}/${KAFKA_COMPONENT}`) && evidence.hosts(brokerMetadataResponses).get(host)?.ok === false);
+    ((downServices.includes(`${host}/${KAFKA_COMPONENT}`) || isAbsent(host)) &&
+      evidence.hosts(brokerMetadataResponses).get(host)?.ok === false);
   if (hosts.length > 0 && hosts.every(isDown)) return [{ kind: 'kafka-down', target: CLUSTER_FINDING_TARGET }];
   // Kafka still counts on such a broker, and nothing has tested it.
   return hosts.filter((host) => (lostHosts.get(host) ?? 'down') !== 'down').map((target) => ({ kind: 'clients-unknown', target }));
@@ -200,13 +205,14 @@ function withReducedApplications(
   lostHosts: Situation['lostHosts'],
   resolved: ResolvedCluster,
 ): readonly Effect[] {
-  const affected = new Set(effects.filter(({ kind }) => kind.startsWith('application-')).map(({ target }) => target));
+  const isOfWork = ({ kind }: Effect): boolean => kind.startsWith('application-') && kind !== 'application-outdated';
+  const affected = new Set(effects.filter(isOfWork).map(({ target }) => target));
   return effects.map((effect) => {
     const component = effect.target.split('/')[1] ?? '';
     const own = affected.has(effect.target) && isApplication(component) ? hostsOfApplication(component, resolved) : [];
     const working = own.filter((host) => !affected.has(`${host}/${component}`) && !affected.has(host) && !lostHosts.has(host));
     // An instance that has crashed recently may well be serving.
-    const isLost = effect.kind.startsWith('application-') && effect.kind !== 'application-unstable';
+    const isLost = isOfWork(effect) && effect.kind !== 'application-unstable';
     const isReduced = isLost && working.length > 0 && working.length < own.length;
     const bound = effect.kind === 'application-unknown' ? 'at least ' : '';
     return isReduced ? { kind: 'application-reduced', target: `${bound}${working.length} of ${own.length}/${component}` } : effect;

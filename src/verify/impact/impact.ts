@@ -53,16 +53,16 @@ export function impactOf(reports: readonly CheckReport[], observation: Observati
 
 const KINDS = Object.keys(WORKLOAD_WORDINGS);
 
+/** The same for all instances of an application. */
+const subjectOf = ({ kind, target }: Effect): string => (kind.startsWith('application-') ? (target.split('/')[1] ?? target) : target);
+
 /** An application or a connector is named once, with the worst that is known of it. */
 function withoutImplied(effects: readonly Effect[]): readonly Effect[] {
   const implied = new Set([...new Set(effects.map(({ kind }) => kind))].flatMap((kind) => IMPLIED[kind] ?? []));
   const left = effects.filter(({ kind }) => !implied.has(kind));
   const isNamed = ({ kind }: Effect): boolean => kind.startsWith('application-') || kind.startsWith('connector-');
   const worstFirst = left.filter(isNamed).toSorted((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind));
-  return [
-    ...left.filter((effect) => !isNamed(effect)),
-    ...[...groupBy(worstFirst, ({ target }) => target).values()].map(([worst]) => worst),
-  ];
+  return [...left.filter((effect) => !isNamed(effect)), ...[...groupBy(worstFirst, subjectOf).values()].map(([worst]) => worst)];
 }
 
 function clausesOf(wordings: Readonly<Record<string, Wording>>, effects: readonly Effect[], situation: Situation): readonly string[] {

@@ -95,6 +95,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/kraft-submit-python': 330,
   'cluster/kraft-upgrade': 460,
   'cluster/log-cleaner': 20,
+  'cluster/lost-cluster': 400,
   'cluster/lost-host': 110,
   'cluster/main-job': 100,
   'cluster/many-hosts': 60,

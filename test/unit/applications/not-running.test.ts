@@ -77,6 +77,22 @@ describe('an application that runs nowhere', () => {
   });
 });
 
+it.each([
+  [0, 'warn'],
+  [1, 'crit'],
+])('reports a start that does not become ready after %i restarts as %s', (restarts, status) => {
+  const state = fileOf(JSON.stringify({ state: 'starting', pid: 7, at: NOW, unreadyMs: 130_000, reason: 'HTTP 503' }), 0o600);
+  const reads = new Map(
+    [...factsWith({ pid: 7, restarts })].map(([host, one]) => {
+      return [host, { ok: true, value: { ...one, files: { [totalsOf(resolved).paths.state]: state } } } as const];
+    }),
+  );
+  const evidence = buildCheckEvidence([perHostEvidenceEntry(factsSource, reads)]);
+  expect(evaluateChecks(applicationChecks, { evidence, ms: {} }, resolved)).toContainEqual(
+    expect.objectContaining({ id: 'application.state', status }),
+  );
+});
+
 describe('a crash loop', () => {
   it.each(['running', 'starting'] as const)('is shown with its cause while the service is %s', (state) => {
     const applications = summarizeApplications(resolved, factsWith({ state, restarts: 3, lastExit: 'KeyError' }));

@@ -147,6 +147,12 @@ it('counts the working instances of a service', () => {
   const unready = (host: string): CheckReport => finding('crit', 'application.state', `${host}/app-api`, 'unready');
   expect(headlineOf(unready('n1'))).toBe('application api works on 1 of 2 hosts. Kafka is healthy.');
   expect(headlineOf(unready('n1'), unready('n2'))).toBe('application api is down. Kafka is healthy.');
+  expect(headlineOf(unready('n1'), finding('warn', 'host.service', 'n2/app-api', 'stopped'))).toBe(
+    'application api is down. Kafka is healthy.',
+  );
+  const updating = finding('warn', 'application.state', 'n2/app-api', 'updating');
+  expect(headlineOf(updating)).toBe('application api is not fully updated. Kafka is healthy.');
+  expect(headlineOf(unready('n1'), updating)).toBe('application api works on 1 of 2 hosts. Kafka is healthy.');
   expect(headlineOf(finding('warn', 'application.state', 'n1/app-api', 'starting'))).toContain('api is not running steadily');
 });
 

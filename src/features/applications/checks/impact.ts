@@ -14,6 +14,7 @@ export function impactOfState({ status, value }: FindingOutcome): ImpactKind | n
   if (value === 'deleted-file') return 'application-loses-state';
   if (value === 'suspended') return 'application-stalled';
   if (value === 'elsewhere') return 'application-elsewhere';
+  if (value === 'rolled-back' || value === 'updating') return 'application-outdated';
   if (value === 'absent') return 'application-absent';
   if (value === 'stopped' || value === 'finished') return 'application-stopped';
   return value === 'starting' || value === 'unready' ? 'application-unstable' : null;

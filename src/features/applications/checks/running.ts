@@ -84,8 +84,8 @@ function judgeExpectation(one: Observed, resolved: ResolvedCluster, facts: Facts
   );
   if (entry === undefined || isElsewhere(one) || !hostsOf(application).includes(host.host)) return null;
   if (lacksFormerState(one, resolved, facts)) {
-    const fix = remedy`Run ${conditional(changes('fams-ops restore DIR'))}, or ${resetCommandOf(application.name)} to start over without the state. Then run ${conditional(ops.launch)}.`;
-    return asRootCause([target], crit(target, service.state, 'is not running, and its state was lost with the disks of the cluster', fix));
+    const fix = remedy`Unless its files were kept, run ${conditional(changes('fams-ops restore DIR'))}, or ${resetCommandOf(application.name)} to start over without the state. Then run ${conditional(ops.launch)}.`;
+    return asRootCause([target], crit(target, service.state, 'is not running, and had state before the cluster was built again', fix));
   }
   const needsLaunch = (finding: typeof warn, message: string): Finding =>
     asRootCause([target], finding(target, service.state, message, remedy`Run ${ops.launch}.`));
@@ -167,7 +167,9 @@ function judgeProcess(one: Observed, limits: typeof STATE_LIMITS): Finding {
   if (silentMs > limits.silentSeconds * 1000) return judgeSilence(one, silentMs);
   if (state?.state === 'held')
     return crit(target, 'held', `is held back, because ${state.reason ?? ''}`, holdRemedy(application, host.host, state));
-  if (state?.state === 'running' && state.unreadyMs !== undefined) {
+  // A restart must not turn an instance that has stopped answering into one that merely starts.
+  const hasFailedRestart = state?.state === 'starting' && service.restarts > 0 && (state.unreadyMs ?? 0) >= limits.unreadySeconds * 1000;
+  if ((state?.state === 'running' || hasFailedRestart) && state.unreadyMs !== undefined) {
     const message = `has not been ready for ${formatSecondsOrMinutes(state.unreadyMs)}: ${state.reason ?? ''}`;
     const fix = remedy`${logs} It is restarted if it stays unready; to do that now, run ${conditional(changes('fams-ops restart', application.name, '--limit', host.host))}.`;
     return (state.unreadyMs >= limits.unreadySeconds * 1000 ? crit : warn)(target, 'unready', message, fix);

@@ -22,7 +22,7 @@ import {
   unfencedCopyNotes,
   writtenFileWarnings,
 } from './moves.js';
-import { formerStateStamp, lacksFormerState } from './lost-state.js';
+import { formerStateStamp, formerStateWarning, lacksFormerState } from './lost-state.js';
 import { planSecrets, type Environment } from './secrets.js';
 import { isOfSeveralHosts, planInstanceAssignment, planRemovedInstances, type RemovedInstances } from './instances.js';
 import { planRollout, type Rollout } from './rollout.js';
@@ -88,6 +88,7 @@ export function planApplications(
             ...new Set(instances.flatMap((one) => [...changedKindNotes(one), ...firstLaunchNotes(one)])),
           ],
     warnings: [
+      ...new Set(instances.filter((one) => lacksFormerState(one, resolved, facts)).map(formerStateWarning)),
       ...new Set(renameWarnings(all, cluster, facts)),
       ...writtenFileWarnings(all.filter(isSingle), cluster, facts),
       ...all.flatMap(changedFileWarnings),

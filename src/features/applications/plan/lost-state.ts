@@ -45,3 +45,6 @@ export const formerStateStamp = ({ application, placed: { instance }, paths, che
   text: formatStamp(checkpoint, undefined),
   mode: 0o600,
 });
+
+export const formerStateWarning = ({ application: { name } }: DeployedApplication): string =>
+  `application ${name} had state before the cluster was built again, and is held if that is gone. Run "fams-ops restore DIR" first: it also restores the topics, which it can no longer do once they have new records`;

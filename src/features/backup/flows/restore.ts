@@ -9,6 +9,7 @@ import { AppError } from '../../../errors/app-error.js';
 import { isStaging } from '../../../model/queries/topics.js';
 import type { Acl } from '../../../model/acls.js';
 import { formatAcl } from '../../../model/queries/acls.js';
+import { HOT_LIST_JOB } from '../../../model/queries/jobs.js';
 import { escapeInvisibleChars, pluralize } from '../../../util/text.js';
 import { applyAndRecordChange, type ChangeRecord } from '../../../run/reconcile/recorded-change.js';
 import type { ApplicationRestore, BackupFeatures, RestoredApplication } from './participants.js';
@@ -208,7 +209,8 @@ async function apply(
   );
   // Connector offsets are set before the final configs, because a rerun skips the connectors of a finished topic.
   await plan.feature.apply();
-  await carryDeployments(plan.deployments, target);
+  const hasHotListInput = plan.topics.some(({ name }) => name === target.resolved.cluster.streaming.calculator.topic);
+  await carryDeployments(plan.deployments, hasHotListInput ? [HOT_LIST_JOB] : [], target);
   const applications: RestoredApplication[] = [];
   for (const application of plan.applications) applications.push(await restoreApplication(application, options));
   const hotList = await restoreHotList(plan.topics, target);

@@ -2,12 +2,14 @@
 import { AppError } from '../../../errors/app-error.js';
 import { requireClientCompatibility } from '../live/client-compatibility.js';
 import { kafkaGenerationOf } from '../../../kafka/index.js';
-import { usersAndAclsSource } from '../../../kafka/live.js';
+import { createAdmin, usersAndAclsSource } from '../../../kafka/live.js';
 import { loadInventory } from '../../../inventory/load.js';
 import type { Cluster } from '../../../model/cluster.js';
 import type { LiveCluster } from '../../../model/live.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
-import type { Plan } from '../../../model/plan/action.js';
+import { hadTotals } from '../../../model/deployments.js';
+import type { Plan, Risk, Stage } from '../../../model/plan/action.js';
+import { HOT_LIST_JOB, PRODUCER_JOB } from '../../../model/queries/jobs.js';
 import { planLaunch } from '../../../plan/plan.js';
 import { planStreamingUsers } from '../../../plan/users.js';
 import { unprefixedSecretRefusals } from '../../../plan/migrations/spark-secret.js';
@@ -23,6 +25,7 @@ import { applicationComponentOf, applicationNameOf, isApplication } from '../../
 import { withCommandRun, type Run } from '../../../run/run.js';
 import { controlServices, type ServiceControlOptions, type ServiceControlResult } from '../../../flows/services.js';
 import { hotListChangeNotes } from '../hot-list/change-notes.js';
+import { readCommittedSnapshot } from '../hot-list/live/snapshots.js';
 import { uiAccessNotes } from '../spark/authentication.js';
 import { sampleStartQuestionOf } from './samples.js';
 import { selectionFilter } from '../../../plan/selection-filter.js';
@@ -98,10 +101,11 @@ async function withExampleJob(
   live: LiveCluster,
 ): Promise<ReconcileDecision> {
   const { stages, notes } = await planStreamingAcls(observation);
+  const isEmpty = await lacksFormerTotals(observation, live);
   return {
     ...decision,
     ...(await sampleStartQuestionOf(observation, live)),
-    stages: [...stages, ...decision.stages],
+    stages: [...stages, ...(isEmpty ? decision.stages.map(withLostTotalsRisk) : decision.stages)],
     notes: [
       ...decision.notes,
       ...notes,
@@ -110,6 +114,27 @@ async function withExampleJob(
     ],
   };
 }
+
+async function lacksFormerTotals({ resolved }: ClusterObservation, live: LiveCluster): Promise<boolean> {
+  if (!hadTotals(resolved.deploymentRecord)) return false;
+  return (await readCommittedSnapshot({ resolved, live, admin: createAdmin(resolved, live) })) === null;
+}
+
+const LOST_TOTALS: Risk = {
+  name: 'data-loss',
+  detail: 'the totals of the hot list are gone since the cluster was built again, and new records would be in the way of a restore',
+  lasting: true,
+  remedy: 'If you have a backup, first run "fams-ops restore DIR".',
+};
+
+const withLostTotalsRisk = (stage: Stage): Stage => ({
+  ...stage,
+  actions: stage.actions.map((action) =>
+    action.kind === 'service-start' && [HOT_LIST_JOB, PRODUCER_JOB].some((job) => job === action.component)
+      ? { ...action, risks: [...action.risks, LOST_TOTALS] }
+      : action,
+  ),
+});
 
 /** Plans the ACLs of the streaming jobs. The plan is empty if clients do not authenticate. */
 async function planStreamingAcls({ resolved, reads }: ObservationWithReadCache): Promise<Plan> {
