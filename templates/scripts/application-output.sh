@@ -18,6 +18,6 @@ for file in "$1"/run/app-*.since; do
   # A client may name a missing topic only once, so other lines must not push that out.
   tail -c 65536 "$1/log/$component.log" 2>/dev/null | grep -aiE 'fams-ops: starting|unknown.topic.or.part|not [a-z]* in [a-z ]*metadata' |
     tail -n 10 | cut -c 1-500 | sed "s/^/$component topic /"
-  tail -c 65536 "$1/log/$component.log" 2>/dev/null | grep -aiE 'fams-ops: starting|too.?large|timed.out|expiring' |
+  tail -c 65536 "$1/log/$component.log" 2>/dev/null | grep -aiE 'fams-ops: starting|too.?large|timed.out|expiring|fenced|ProducerEpoch' |
     tail -n 10 | cut -c 1-500 | sed "s/^/$component write /"
 done

@@ -44,6 +44,22 @@ while True:
     producer.flush()
 `;
 
+/** It logs every error, and tries again with the same producer. */
+const TRANSACTIONAL_PROGRAM = `import json, os, time
+from confluent_kafka import Producer
+
+producer = Producer({**json.load(open(os.environ["FAMS_OPS_KAFKA_CONFIG"])), "transactional.id": "billing"})
+producer.init_transactions()
+while True:
+    try:
+        producer.begin_transaction()
+        producer.produce("copies", "x")
+        producer.commit_transaction()
+    except Exception as error:
+        print(error)
+    time.sleep(1)
+`;
+
 describeCluster(
   'a consumer that misses records',
   { hosts: 1, rootfs: 'python', generation: KAFKA_4, inventory: PROGRAMS_INVENTORY, timeout: 900_000 },
@@ -156,6 +172,22 @@ describeCluster(
       await declarePinned(2);
       await fams.succeed('provision', '--yes');
       await fams.healthy();
+    });
+
+    it('is reported while another producer has fenced it', async () => {
+      writeBesideInventory(fams, MAILER.file, TRANSACTIONAL_PROGRAM);
+      const topics = ['orders', 'copies'].map((name, i) => ({ name, partitions: 2 - i }));
+      await fams.writeInventory({
+        topics,
+        users: [{ ...PROGRAMS_USER, transactions: ['billing'] }],
+        applications: [{ ...MAILER, name: 'pinned' }],
+      });
+      await fams.succeed('provision', '--yes');
+      await fams.succeed('launch', '--yes');
+      await kcat.produceKeyed('copies', ['a:b'], '-X', 'transactional.id=billing');
+      await expect.poll(headline, POLL).toContain('application pinned fails to write records');
+      await fams.succeed('restart', 'pinned');
+      await fams.succeed('verify', '--only', 'application');
     });
   },
 );

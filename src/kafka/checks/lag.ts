@@ -1,5 +1,17 @@
 // kafka.lag: consumer groups keep up with the producers.
-import { CLUSTER_FINDING_TARGET, crit, ok, unknown, warn, remedy, conditional, destroys, reads, check } from '../../model/checks/check.js';
+import {
+  CLUSTER_FINDING_TARGET,
+  crit,
+  ok,
+  unknown,
+  warn,
+  remedy,
+  conditional,
+  destroys,
+  ops,
+  reads,
+  check,
+} from '../../model/checks/check.js';
 import { pluralize, formatList, escapeInvisibleChars } from '../../util/text.js';
 import type { Finding, Remedy } from '../../model/check.js';
 import type { ConsumerGroup, GroupPartitionOffsets } from '../../model/observed.js';
@@ -200,7 +212,9 @@ function judgeTopic(
     const problem = active === true ? 'no consumer is assigned to' : 'no active consumer for';
     const message = `${problem} ${pluralize(unassigned.length, 'partition')} (${formatPartitions(unassigned)}); the lag is ${pluralize(total, 'record')}`;
     const pollHint = group.type === undefined ? '' : ' A running consumer leaves the group when it exceeds max.poll.interval.ms.';
-    const fix = remedy`Start the consumers of ${name}, or try again in a minute if they are rebalancing.${pollHint} ${deleteHint}`;
+    const fix = subscription.isOfApplication
+      ? remedy`Check ${ops.logs(applicationComponentOf(group.name))}. If its consumer has ended, fix the cause and restart the application.${pollHint}`
+      : remedy`Start the consumers of ${name}, or try again in a minute if they are rebalancing.${pollHint} ${deleteHint}`;
     return warn(target, total, message, fix);
   }
   // Such a group has no members on Kafka 0.8, so a consumer that hangs looks like one that has stopped.

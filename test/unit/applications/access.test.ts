@@ -96,6 +96,11 @@ it('suggests a prefix for a name that the client generates', () => {
 it.each<[string, readonly string[], readonly string[]]>([
   ['librdkafka', ['KafkaError{code=MSG_SIZE_TOO_LARGE,val=10}', 'KafkaError{code=_MSG_TIMED_OUT,val=-192}'], ['too-large', 'timed-out']],
   ['Java', ['RecordTooLargeException: The request', 'TimeoutException: Expiring 3 record(s) for a-0'], ['too-large', 'timed-out']],
+  [
+    'a fenced producer',
+    ['ProducerFencedException: There is a newer producer', 'KafkaError{FATAL,code=_FENCED,val=-144}'],
+    ['fenced', 'fenced'],
+  ],
   ['an earlier process', ['MessageSizeTooLargeError', 'fams-ops: starting the application'], []],
   ['a web server', ['413 Request Entity Too Large', 'upstream timed out'], []],
 ])('finds the failed writes in the log of %s', (_, lines, causes) => {

@@ -1,7 +1,7 @@
 // application.access: a program whose client is refused usually keeps running, and does nothing.
 import { metadata } from '../../../kafka/live.js';
 import type { Finding } from '../../../model/check.js';
-import { check, conditional, crit, defineClusterDataSource, facts, ok, ops, remedy, warn } from '../../../model/checks/check.js';
+import { changes, check, conditional, crit, defineClusterDataSource, facts, ok, ops, remedy, warn } from '../../../model/checks/check.js';
 import type { Cluster, HostName } from '../../../model/cluster.js';
 import { ANY_APPLICATION, isApplication } from '../../../model/queries/applications.js';
 import { formatList } from '../../../util/text.js';
@@ -42,13 +42,13 @@ export const applicationAccess = check({
   limits: { recentSeconds: 120 },
   impact: ({ status, value }) => {
     if (status === 'crit') return 'application-denied';
-    if (value === 'too-large' || value === 'timed-out') return 'application-cannot-write';
+    if (value === 'too-large' || value === 'timed-out' || value === 'fenced') return 'application-cannot-write';
     return value === 'missing-topic' ? 'application-lacks-topic' : null;
   },
   explain:
     "Searches the end of Kafka's logs, and of the application's own. It is critical if an application was denied a group, a " +
     'topic or a transactional id that its user lacks, connects without TLS, or has a client that is too old. It warns if the application connects to an address such as ' +
-    'localhost:9092, logs that a topic is unknown which still does not exist, has logged within recentSeconds that a record was too large or has timed out under a quota, or has not been restarted since a denial that the inventory has fixed.',
+    'localhost:9092, logs that a topic is unknown which still does not exist, has logged within recentSeconds that a record was too large or has timed out under a quota, keeps logging that its producer is fenced, or has not been restarted since a denial that the inventory has fixed.',
   judge: ({ facts, evidence }, resolved, placed, limits) =>
     deployedApplicationsOf({ ...resolved, placed }, facts).flatMap(({ application, placed: { instance }, service, state }) => {
       const { host, component } = instance;
@@ -64,6 +64,7 @@ export const applicationAccess = check({
       if (problem === null)
         return (
           judgeTopics(target, application.name, ofHost) ??
+          judgeFencing(target, application.name, failedWrites ?? []) ??
           judgeWrites(target, failedWrites ?? [], user) ??
           ok(target, null, 'no broker has refused it')
         );
@@ -87,13 +88,24 @@ function judgeTopics(target: string, name: string, { outputs, existingTopics }: 
   return warn(target, 'missing-topic', message, fix);
 }
 
+const BURST_MS = 5000;
+
+/** Kafka Streams logs one burst of these when a task moves, and then goes on with a new producer. */
+function judgeFencing(target: string, name: string, failed: readonly FailedWrite[]): Finding | null {
+  const ages = failed.flatMap(({ cause, ageMs }) => (cause === 'fenced' ? [ageMs] : []));
+  const [newest, oldest] = [Math.min(...ages), Math.max(...ages)];
+  if (ages.length < 3 || (newest > BURST_MS && oldest - newest < BURST_MS)) return null;
+  const fix = remedy`Another producer has used its transactional.id, or a transaction has timed out. Give that producer another id, and run ${conditional(changes('fams-ops restart', name))}.`;
+  return warn(target, 'fenced', 'keeps logging that its producer is fenced, so its writes fail', fix);
+}
+
 /** Without a quota, a timeout follows from an outage, which other checks report. */
 function judgeWrites(target: string, failed: readonly FailedWrite[], user: Cluster['users'][number] | undefined): Finding | null {
   if (failed.some(({ cause }) => cause === 'too-large')) {
     const fix = remedy`Send smaller records, or raise max.message.bytes of the topic in the inventory and run ${conditional(ops.provision)}. The producer has a limit of its own, too.`;
     return warn(target, 'too-large', 'logs that its records are too large, so they are not in Kafka', fix);
   }
-  if (failed.length === 0 || user?.quota === undefined) return null;
+  if (!failed.some(({ cause }) => cause === 'timed-out') || user?.quota === undefined) return null;
   const fix = remedy`Unless Kafka was down, raise the quota of the user ${user.name} and run ${conditional(ops.provision)}, or make the program send less.`;
   return warn(target, 'timed-out', 'logs that its records have timed out, as they do above its quota', fix);
 }

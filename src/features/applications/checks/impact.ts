@@ -12,7 +12,7 @@ export function impactOfState({ status, value }: FindingOutcome): ImpactKind | n
   if (value === 'ended') return 'application-ended';
   if (value === 'lost-worker') return 'application-lacks-worker';
   if (value === 'deleted-file') return 'application-loses-state';
-  if (value === 'suspended') return 'application-stalled';
+  if (value === 'suspended' || value === 'idle') return 'application-stalled';
   if (value === 'elsewhere') return 'application-elsewhere';
   if (value === 'rolled-back' || value === 'updating') return 'application-outdated';
   if (value === 'absent') return 'application-absent';

@@ -41,6 +41,7 @@ const STATE_LIMITS = {
   overdueSeconds: 60,
   unreadySeconds: 10,
   lostWorkerSeconds: 15,
+  idleSeconds: 30,
 };
 
 const applicationState = check({
@@ -54,7 +55,7 @@ const applicationState = check({
     'Checks that each application of the inventory is running or has finished. It is critical if its host has lost it, or if it is in a crash loop ' +
     '(crashLoopRestarts restarts, and up for less than steadySeconds, or than twice its last run of up to ten minutes), has not reported its state for silentSeconds, or is held back ' +
     'because its checkpoint is missing or does not fit the cluster, or because it has filled the disk of a broker. With ready, it is critical if ' +
-    'the probe has failed for unreadySeconds. It warns if a program without Spark and without restart has exited with 0 after an exception or has ever run for a minute, if it has lacked one of the worker processes that it started with for lostWorkerSeconds, if a file of its state was deleted while it has it open, if an update is unfinished, or has failed, so that an earlier version runs, ' +
+    'the probe has failed for unreadySeconds. It warns if a program without Spark and without restart has exited with 0 after an exception or has ever run for a minute, if it has lacked one of the worker processes that it started with for lostWorkerSeconds, if a Java program has had only idle executors for idleSeconds, if a file of its state was deleted while it has it open, if an update is unfinished, or has failed, so that an earlier version runs, ' +
     'and if a rebuild, a restore or a failover has left the application to "fams-ops launch". On a standby, and before the first launch of a new ' +
     'cluster, the check is skipped. With every, a failed run is critical. A run that is overdueSeconds late is a warning, and critical ' +
     'after another interval.',
@@ -200,6 +201,11 @@ function judgeProcess(one: Observed, limits: typeof STATE_LIMITS): Finding {
     const message = `has been running without ${state.lostWorkers.count} of the processes that it started with for ${formatSecondsOrMinutes(state.lostWorkers.ms)}`;
     const fix = remedy`${restartRemedy(component, host.host)} To have that done for you, make it exit when a worker does. If that process is meant to end, give the application restart: on-failure.`;
     return warn(target, 'lost-worker', message, fix);
+  }
+  if (state.idleMs !== undefined && state.idleMs >= limits.idleSeconds * 1000) {
+    const message = `has had no task in its executors for ${formatSecondsOrMinutes(state.idleMs)}, as after an exception in one`;
+    const fix = remedy`An executor hides that exception, so catch and log it in the task, or call get() on its future. If the program has finished, shut the executor down. To start it again, run ${conditional(ops.restart(component, host.host))}.`;
+    return warn(target, 'idle', message, fix);
   }
   return knowsNoBroker(one)
     ? asDrift(

@@ -38,10 +38,12 @@ const unknownTopicsIn = (line: string): readonly string[] =>
 /** The delivery errors of Java's client, librdkafka, kafkajs and the Python clients. */
 const TOO_LARGE = /RecordTooLargeException|MessageSizeTooLarge|M(SG_SIZE|ESSAGE)_TOO_LARGE|Message size too large/;
 const TIMED_OUT = /Expiring \d+ record|_MSG_TIMED_OUT|Local: Message timed out/;
+const FENCED = /ProducerFencedException|InvalidProducerEpochException|PRODUCER_FENCED|\b_FENCED|fenced by a newer instance/;
 
 function failedWritesIn(line: string, nowMs: number): readonly FailedWrite[] {
   const ageMs = nowMs - Date.parse(line.slice(0, line.indexOf(' ')));
   if (TOO_LARGE.test(line)) return [{ cause: 'too-large', ageMs }];
+  if (FENCED.test(line)) return [{ cause: 'fenced', ageMs }];
   return TIMED_OUT.test(line) ? [{ cause: 'timed-out', ageMs }] : [];
 }
 

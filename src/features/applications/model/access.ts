@@ -44,7 +44,7 @@ export interface ProgramOutput {
 }
 
 export interface FailedWrite {
-  readonly cause: 'too-large' | 'timed-out';
+  readonly cause: 'too-large' | 'timed-out' | 'fenced';
   readonly ageMs: number;
 }
 

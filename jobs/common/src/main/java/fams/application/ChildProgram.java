@@ -206,6 +206,8 @@ final class ChildProgram implements Workload {
     if (Files.exists(settings.runFile("leftover"))) state.raw("hasLeftProcesses", "true");
     if (hasRunLongBefore || Launcher.workingMs() >= SHORT_RUN_MS) state.raw("hasRunLong", "true");
     state.raw("lostWorkers", lostWorkers);
+    long idleSince = scratch.resolve(IdleWatch.FILE).toFile().lastModified();
+    if (idleSince > 0 && isRunning()) state.put("idleMs", System.currentTimeMillis() - idleSince);
     if (process != null && !isRunning()) state.put("lastException", tail.finalException());
     String problem = probe == null || !isRunning() ? null : readiness.problem();
     if (problem != null) {

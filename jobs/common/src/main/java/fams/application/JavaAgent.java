@@ -1,12 +1,13 @@
 package fams.application;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Runs in the JVM of a plain Java program, and ends it when it no longer works. That JVM would otherwise exit with 0 after its last thread
- * has died, or stay up without it. The program has no other class of ours than this and {@link StreamsWatch}.
+ * has died, or stay up without it. The program has no other class of ours than this and its watches.
  */
 public final class JavaAgent {
   private static final long STREAMS_GRACE_MS = 5000;
@@ -22,6 +23,7 @@ public final class JavaAgent {
       failure.printStackTrace();
       if (!thread.isDaemon()) fail(rootCauseOf(failure).toString(), failure);
     });
+    IdleWatch.start(new File(new File(System.getenv("FAMS_OPS_TRACEBACK")).getParentFile(), IdleWatch.FILE));
     StreamsWatch.start(STREAMS_GRACE_MS, () -> fail("its Kafka Streams client has shut down, usually after an exception in a stream thread", null));
   }
 

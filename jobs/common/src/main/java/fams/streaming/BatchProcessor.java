@@ -122,6 +122,7 @@ final class BatchProcessor {
   private void processLocked(List<PartitionRange> ranges, long batchTime, Aggregator aggregator) throws Exception {
     long startNs = System.nanoTime();
     DaySummary before = totals.position();
+    Recovery.checkClock(before.day, Instant.ofEpochMilli(Math.max(batchTime, System.currentTimeMillis())).atZone(settings.zone));
     Map<Integer, Long> next = nextOffsets(ranges, before.next);
     String day = dayOf(batchTime, settings.zone, before.day);
     boolean changed = !day.equals(before.day) || !next.equals(before.next);

@@ -1,6 +1,7 @@
 package fams.streaming;
 
 import java.time.LocalDate;
+import java.time.ZonedDateTime;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -52,7 +53,19 @@ final class Recovery {
    * @throws FatalException if the snapshot's day is later than tomorrow
    */
   static void checkDay(String day, LocalDate today) {
-    if (day.isEmpty() || !LocalDate.parse(day).isAfter(today.plusDays(1))) return;
+    checkDay(day, today, today.plusDays(1));
+  }
+
+  /**
+   * A clock that was ahead has ended the day early, so the totals lack its first records. Call it after {@link Totals#moveTo}.
+   * @throws FatalException if the day begins more than an hour after `now`
+   */
+  static void checkClock(String day, ZonedDateTime now) {
+    checkDay(day, now.toLocalDate(), now.plusHours(1).toLocalDate());
+  }
+
+  private static void checkDay(String day, LocalDate today, LocalDate latest) {
+    if (day.isEmpty() || !LocalDate.parse(day).isAfter(latest)) return;
     throw new FatalException("the snapshot is dated " + day + ", but this host's date is " + today
         + ": correct the clock, or reset the totals if the clock is right. " + RESET_INSTRUCTIONS);
   }

@@ -7,6 +7,7 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.time.LocalDate;
+import java.time.ZonedDateTime;
 import java.util.Collections;
 import org.junit.Test;
 
@@ -64,5 +65,11 @@ public class RecoveryTest {
     Recovery.checkDay("", LocalDate.parse("2026-11-23"));
     Recovery.checkDay("2026-11-24", LocalDate.parse("2026-11-23"));
     assertThrows(FatalException.class, () -> Recovery.checkDay("2026-11-25", LocalDate.parse("2026-11-23")));
+  }
+
+  @Test
+  public void rejectsTotalsOfTomorrowExceptShortlyBeforeMidnight() {
+    Recovery.checkClock("2026-11-24", ZonedDateTime.parse("2026-11-23T23:10:00+08:00"));
+    assertThrows(FatalException.class, () -> Recovery.checkClock("2026-11-24", ZonedDateTime.parse("2026-11-23T22:50:00+08:00")));
   }
 }
