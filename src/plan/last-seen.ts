@@ -1,4 +1,5 @@
 // What the operator's machine last saw of a cluster. It stands in for the deployment record once every host has lost that.
+import { z } from 'zod';
 import type { Cluster, Host } from '../model/cluster.js';
 import type { Deployment, DeploymentRecord } from '../model/deployments.js';
 import type { FactsByHost } from '../model/facts.js';
@@ -7,14 +8,20 @@ import { instanceHoldsData } from '../model/queries/instances.js';
 import { HOT_LIST_JOB } from '../model/queries/jobs.js';
 import type { ResolvedCluster } from '../model/resolved.js';
 import { FEATURES } from '../registry/plan.js';
+import { tryParseJson } from '../util/json.js';
 import { appliedInventoriesOf } from './applied-inventories.js';
-import { withCarried } from './deployment-record.js';
+import { deploymentSchema, withCarried } from './deployment-record.js';
 
 export interface LastSeen {
   /** Clusters can share a name, so their hosts tell them apart. */
   readonly hosts: readonly string[];
   readonly deployments: readonly Deployment[];
 }
+
+const fileSchema = z.array(z.object({ hosts: z.array(z.string()), deployments: z.array(deploymentSchema) }));
+
+/** A damaged file counts as empty. */
+export const parseLastSeen = (text: string): readonly LastSeen[] => fileSchema.safeParse(tryParseJson(text)).data ?? [];
 
 const keyOf = ({ address, home }: Host): string => `${address}:${home}`;
 

@@ -2,21 +2,16 @@
 import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { z } from 'zod';
 import type { Cluster } from '../model/cluster.js';
 import type { FactsByHost } from '../model/facts.js';
 import type { ResolvedCluster } from '../model/resolved.js';
-import { deploymentSchema } from '../plan/deployment-record.js';
-import { isOfCluster, lastSeenOf, recordAfterLoss, type LastSeen } from '../plan/last-seen.js';
+import { isOfCluster, lastSeenOf, parseLastSeen, recordAfterLoss, type LastSeen } from '../plan/last-seen.js';
 import { writeFileAtomically } from '../util/atomic-write.js';
-import { tryParseJson } from '../util/json.js';
 
 const FILE = 'last-seen.json';
 
-const fileSchema = z.array(z.object({ hosts: z.array(z.string()), deployments: z.array(deploymentSchema) }));
-
 const read = async (stateDir: string): Promise<readonly LastSeen[]> =>
-  fileSchema.safeParse(tryParseJson(await readFile(join(stateDir, FILE), 'utf8').catch(() => ''))).data ?? [];
+  parseLastSeen(await readFile(join(stateDir, FILE), 'utf8').catch(() => ''));
 
 async function replace(stateDir: string, cluster: Cluster, all: readonly LastSeen[], seen: LastSeen | undefined): Promise<void> {
   const own = all.find((one) => isOfCluster(one, cluster));

@@ -168,6 +168,13 @@ function judgeOutsiders(group: ConsumerGroup, target: string, partitions: readon
   return warn(target, SHARED, `a consumer on ${hosts} has joined the group of the application, and gets some of its records`, fix);
 }
 
+function unassignedRemedy(group: ConsumerGroup, { isOwned, isOfApplication }: Subscription): Remedy {
+  const pollHint = group.type === undefined ? '' : ' A running consumer leaves the group when it exceeds max.poll.interval.ms.';
+  return isOfApplication
+    ? remedy`Check ${ops.logs(applicationComponentOf(group.name))}. If its consumer has ended, fix the cause and restart the application.${pollHint}`
+    : remedy`Start the consumers of ${escapeInvisibleChars(group.name)}, or try again in a minute if they are rebalancing.${pollHint} ${deleteHintFor(group, isOwned)}`;
+}
+
 function judgeTopic(
   group: ConsumerGroup,
   subscription: Subscription,
@@ -211,11 +218,7 @@ function judgeTopic(
   if (unassigned.length > 0) {
     const problem = active === true ? 'no consumer is assigned to' : 'no active consumer for';
     const message = `${problem} ${pluralize(unassigned.length, 'partition')} (${formatPartitions(unassigned)}); the lag is ${pluralize(total, 'record')}`;
-    const pollHint = group.type === undefined ? '' : ' A running consumer leaves the group when it exceeds max.poll.interval.ms.';
-    const fix = subscription.isOfApplication
-      ? remedy`Check ${ops.logs(applicationComponentOf(group.name))}. If its consumer has ended, fix the cause and restart the application.${pollHint}`
-      : remedy`Start the consumers of ${name}, or try again in a minute if they are rebalancing.${pollHint} ${deleteHint}`;
-    return warn(target, total, message, fix);
+    return warn(target, total, message, unassignedRemedy(group, subscription));
   }
   // Such a group has no members on Kafka 0.8, so a consumer that hangs looks like one that has stopped.
   if (active === null && group.standalone === undefined && lagging.length > 0) {
