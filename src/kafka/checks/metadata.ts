@@ -29,7 +29,10 @@ export const kafkaMetadata = check({
         // Metadata can change during the run, so it is read at the start and at the end. The response may match either reading.
         const expected = [
           ...placed.map((one) => desiredBrokerRegistration(one.instance)),
-          ...(oldInventory?.tiers.includes('storage') === true ? metadata.brokers : []),
+          // kafka.registered reports a broker that the inventory lacks. The others are right to list it.
+          ...metadata.brokers.filter(
+            ({ id }) => oldInventory?.tiers.includes('storage') === true || placed.every((one) => one.instance.id !== id),
+          ),
         ];
         const before = judgeResponse(instance, response, metadata, expected);
         const after = judgeResponse(instance, response, later, expected);

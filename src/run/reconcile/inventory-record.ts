@@ -111,9 +111,13 @@ export async function withInventoryRecorded<T>(
   const origin = originOf(await run.dependencies.readCheckout(resolved, run.options.env), tier, own, kind);
   const { user, machine } = await run.dependencies.holder(run.command);
   const entry = { tier, digest: own.digest, at: new Date(medianHostTime(facts)).toISOString(), by: `${user}@${machine}`, origin };
-  const text = formatAppliedInventories(applied, kind === 'applied' ? (applied.findLast((one) => one.tier === tier) ?? entry) : entry);
-  const write = (hosts: readonly Host[]): Promise<unknown> =>
-    writeUnplannedFiles(hosts, (host) => ({ path: appliedInventoriesPath(cluster, host), text }), context);
+  const earlier = applied.findLast((one) => one.tier === tier);
+  const [topics, earlierTopics] = [origin.declared?.topics, earlier?.origin?.declared?.topics];
+  const addsTopics = topics !== undefined && earlierTopics !== undefined && topics !== earlierTopics;
+  const write = (hosts: readonly Host[], declaredTopics = topics): Promise<unknown> => {
+    const text = formatAppliedInventories(applied, withDeclaredTopics(kind === 'applied' ? (earlier ?? entry) : entry, declaredTopics));
+    return writeUnplannedFiles(hosts, (host) => ({ path: appliedInventoriesPath(cluster, host), text }), context);
+  };
   const isInstalled = (host: Host): boolean => facts.get(host.name)?.dirs[`${baseDirOf(cluster, host)}/conf`]?.kind === 'dir';
   const { limit } = run.options;
   const changed = new Set(stages.flatMap(({ actions }) => actions.map(({ host }) => host)));
@@ -121,16 +125,26 @@ export async function withInventoryRecorded<T>(
     (host) => (limit.length === 0 || limit.includes(host.name)) && (isInstalled(host) || changed.has(host.name)),
   );
   const lacksRecord = (host: Host): boolean => facts.get(host.name)?.files[appliedInventoriesPath(cluster, host)]?.kind !== 'file';
-  if (kind === 'new') await write(hosts.filter(isInstalled));
+  // A new topic counts only once the run has ended, or an interruption would make it look lost.
+  const begin = (some: readonly Host[]): Promise<unknown> => write(some, addsTopics ? earlierTopics : topics);
+  if (kind === 'new') await begin(hosts.filter(isInstalled));
   await writeOriginRecord(originRecord, hosts.filter(isInstalled), facts, context);
   const fresh = hosts.filter((host) => !isInstalled(host));
   const result = await work().finally(async () => {
     await writeOriginRecord(originRecord, fresh, facts, context);
-    if (kind === 'new') await write(fresh);
+    if (kind === 'new') await begin(fresh);
   });
   if (kind === 'stale' && limit.length === 0 && run.only === undefined) await write(hosts);
-  if (kind === 'applied') await write(hosts.filter(lacksRecord));
+  if (kind !== 'stale' && addsTopics) await write(hosts);
+  else if (kind === 'applied') await write(hosts.filter(lacksRecord));
   return result;
+}
+
+function withDeclaredTopics(entry: Omit<AppliedInventory, 'sequence'>, topics: string | undefined): Omit<AppliedInventory, 'sequence'> {
+  const { origin } = entry;
+  return origin?.declared === undefined || topics === undefined
+    ? entry
+    : { ...entry, origin: { ...origin, declared: { ...origin.declared, topics } } };
 }
 
 async function writeOriginRecord(

@@ -92,6 +92,14 @@ it('says that one dead host can wait', () => {
   });
 });
 
+it('blames no broker for listing one that the inventory lacks', () => {
+  const isKept = ({ name }: { readonly name: string }): boolean => name !== 'n3';
+  const smaller = { ...resolved, placed: resolved.placed.filter(({ instance }) => isKept(instance.host)) };
+  const checks = allChecks.filter(({ id }) => ['kafka.registered', 'kafka.metadata'].includes(id));
+  const reports = judge(checks, { evidence: healthy(resolved), ms: {} }, smaller);
+  expect(reports.filter(({ status }) => status !== 'ok').map(({ id }) => id)).toEqual(['kafka.registered']);
+});
+
 it("names the users' topics first when two brokers are gone", () => {
   expect(impactIn(withoutBrokers(healthy(resolved), 1, 2))).toEqual({
     headline: 'writes to orders and 2 more topics fail. n2/kafka and n3/kafka are down.',
