@@ -43,12 +43,28 @@ mark_orphaned_indexes() {
   done
 }
 
+# discard_zeroed_indexes: Kafka does not flush a segment that it rolls if all its records are flushed, so a power cut can zero the last
+# entry of its time index. Retention would take that for 1970, and delete the segment. Kafka rebuilds both indexes if one is missing.
+discard_zeroed_indexes() {
+  previous=''
+  set --
+  for index in *.timeindex; do
+    [ ! -s "$previous" ] || set -- "$@" "$previous"
+    previous=$index
+  done
+  [ $# -eq 0 ] || for last in $(tail -q -c 8 "$@" | od -An -v -tx8); do
+    [ "$last" != 0000000000000000 ] || [ ! -e "${1%.*}.log" ] || rm -f "${1%.*}.index" "$1"
+    shift
+  done
+}
+
 mark_replicas() {
   needs dir | while IFS= read -r dir; do
     for replica in "$dir"/*-*[0-9]; do
       [ "${replica##*/}" != __cluster_metadata-0 ] && cd "$replica" || continue
       mark_orphaned_indexes
       mark_cut_start
+      [ -e "$dir/.kafka_cleanshutdown" ] || discard_zeroed_indexes
     done
   done
 } 2>/dev/null

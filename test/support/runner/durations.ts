@@ -145,6 +145,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/watch': 90,
   'cluster/web': 150,
   'cluster/whatif': 240,
+  'cluster/zeroed-time-index': 60,
   'cluster/zookeeper-faults': 230,
   'cluster/zookeeper-groups': 20,
   'cluster/zookeeper-live': 40,

@@ -4,6 +4,8 @@ import { sumOf } from '../../../util/collections.js';
 
 const MAGIC = 'fams-popularity-3';
 const MAX_ZONE_OFFSET_MS = 18 * 3_600_000;
+/** As in Recovery.checkClock. */
+const CLOCK_TOLERANCE_MS = 3_600_000;
 const MAX_TEXT_BYTES = 256 << 20;
 const RANGE_LINE = /^O (\d+) (\d+) (\d+)$/;
 const DAY_START_LINE = /^D (\d+) (\d+)$/;
@@ -75,13 +77,14 @@ export function resetSnapshotOf({ snapshot, epoch, bounds, mode, now }: Reset): 
   return gzipSync(Buffer.from([`${MAGIC} ${epoch} ${now} 0 ${day}`, ...offsetLines, ...kept, 'END', ''].join('\n'), 'latin1'));
 }
 
-/** Empty for a snapshot that is corrupt, or that a wrong clock has dated after the current day of every time zone. */
+/** Empty for a snapshot that is corrupt, or that a wrong clock has dated in the future. */
 function readableContentOf(snapshot: Buffer | null, now: number) {
   const nothing = { day: '', lines: [], ranges: [] };
   try {
     const lines = snapshot === null ? [] : linesOf(snapshot);
-    const [magic, , , , day = ''] = lines[0]?.split(' ') ?? [];
-    const isUsable = magic === MAGIC && (day === '' || Date.parse(day) <= now + MAX_ZONE_OFFSET_MS);
+    const [magic, , batchMs, , day = ''] = lines[0]?.split(' ') ?? [];
+    const isAhead = Number(batchMs) > now + CLOCK_TOLERANCE_MS || Date.parse(day) > now + MAX_ZONE_OFFSET_MS;
+    const isUsable = magic === MAGIC && !isAhead;
     return snapshot !== null && isUsable ? { day, lines, ranges: countedRangesOf(snapshot) } : nothing;
   } catch {
     return nothing;

@@ -46,6 +46,10 @@ it.each<[string, Partial<Reset>]>([
   ['is missing', { snapshot: null }],
   ['is corrupt', { snapshot: Buffer.from('no snapshot') }],
   ['is dated in the future', { snapshot: snapshotOf('2027-01-03') }],
+  [
+    'is from a clock that was a day ahead',
+    { snapshot: gzipSync(`fams-popularity-3 4 ${NOW + 86_400_000} 0 2027-01-02\nO 0 10 30\nEND\n`) },
+  ],
   ['is ahead of a recreated topic', { bounds: bounds.map((one) => ({ ...one, end: 26 })) }],
 ])('recounts the whole topic if the snapshot %s', (_what, change) => {
   const lines = linesOf(reset(change));

@@ -1,0 +1,35 @@
+// A power cut can zero the time index of a segment that has just been rolled. Kafka alone would then delete the segment as expired.
+import { expect, it } from 'vitest';
+import { describeCluster } from '../support/bed/cluster-fixture.js';
+import { KAFKA_4 } from '../support/bed/streaming-generations.js';
+import { BASE } from '../support/faults/faults.js';
+
+const POLL = { timeout: 120_000, interval: 1000 };
+const RETENTION = { 'log.retention.check.interval.ms': 1000, 'log.initial.task.delay.ms': 0 };
+const topics = [
+  { name: 'orders', partitions: 1, config: { 'segment.ms': 1 } },
+  { name: 'witness', partitions: 1, config: { 'segment.ms': 1, 'retention.ms': 1 } },
+];
+
+describeCluster(
+  'a zeroed time index',
+  { hosts: 1, generation: KAFKA_4, inventory: { streaming: false, topics, kafka: { config: RETENTION } }, timeout: 300_000 },
+  ({ kcat, faults }) => {
+    it('loses no record when the supervisor starts the broker after a crash', async () => {
+      for (const value of ['first', 'second']) await kcat.produce('orders', [value]);
+      const crash = 'test -s "$1" && head -c 12 /dev/zero >"$1" && kill -9 "$(cut -d " " -f 1 "$2")"';
+      await faults.run(1, [
+        'sh',
+        '-c',
+        crash,
+        'sh',
+        `/home/fams/kafka-logs/orders-0/${'0'.repeat(20)}.timeindex`,
+        `${BASE}/run/kafka.child`,
+      ]);
+      // Retention has run once this record is gone.
+      await expect.poll(() => kcat.produce('witness', ['x']).then(() => true), POLL).toBe(true);
+      await expect.poll(() => kcat.log('witness', 1), POLL).toEqual([[]]);
+      expect(await kcat.log('orders', 1)).toEqual([['first', 'second']]);
+    });
+  },
+);
