@@ -5,7 +5,7 @@ import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 import { BASE } from '../support/faults/faults.js';
 
 const POLL = { timeout: 120_000, interval: 1000 };
-const RETENTION = { 'log.retention.check.interval.ms': 1000, 'log.initial.task.delay.ms': 0 };
+const RETENTION = { 'log.retention.check.interval.ms': 1000 };
 const topics = [
   { name: 'orders', partitions: 1, config: { 'segment.ms': 1 } },
   { name: 'witness', partitions: 1, config: { 'segment.ms': 1, 'retention.ms': 1 } },
