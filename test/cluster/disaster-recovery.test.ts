@@ -60,9 +60,10 @@ describeCluster('disaster recovery', { hosts: 3, inventory }, ({ bed, fams, kcat
     ]);
     await fams.fail(5, 'RISK_REFUSED', 'replace', bed.address(2));
     const commands = await documentedCommands('The quorum has lost its majority');
-    const codes: number[] = [];
-    for (const command of commands) codes.push((await fams.run(...command)).code);
-    expect(codes).toEqual([1, 0]);
+    expect(commands).toHaveLength(2);
+    const [first = [], second = []] = commands;
+    await fams.exitWith(1, ...first);
+    await fams.succeed(...second);
     const all = [...records(0, 500), ...records(560, 600)];
     expect((await kcat.consume(TOPIC)).toSorted()).toEqual(all.toSorted());
     expect((await fams.succeed('provision')).result.changes).toBe(0);

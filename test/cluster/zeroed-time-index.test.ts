@@ -5,7 +5,8 @@ import { KAFKA_4 } from '../support/bed/streaming-generations.js';
 import { BASE } from '../support/faults/faults.js';
 
 const POLL = { timeout: 120_000, interval: 1000 };
-const RETENTION = { 'log.retention.check.interval.ms': 1000 };
+const config = { 'log.retention.check.interval.ms': 1000, 'log.flush.offset.checkpoint.interval.ms': 1000 };
+const LOG_DIR = '/home/fams/kafka-logs';
 const topics = [
   { name: 'orders', partitions: 1, config: { 'segment.ms': 1 } },
   { name: 'witness', partitions: 1, config: { 'segment.ms': 1, 'retention.ms': 1 } },
@@ -13,19 +14,14 @@ const topics = [
 
 describeCluster(
   'a zeroed time index',
-  { hosts: 1, generation: KAFKA_4, inventory: { streaming: false, topics, kafka: { config: RETENTION } }, timeout: 300_000 },
+  { hosts: 1, generation: KAFKA_4, inventory: { streaming: false, topics, kafka: { config } }, timeout: 300_000 },
   ({ kcat, faults }) => {
     it('loses no record when the supervisor starts the broker after a crash', async () => {
       for (const value of ['first', 'second']) await kcat.produce('orders', [value]);
+      // Kafka recovers the segments after its recovery point anyway.
+      await expect.poll(() => faults.run(1, ['cat', `${LOG_DIR}/recovery-point-offset-checkpoint`]), POLL).toContain('orders 0 2');
       const crash = 'test -s "$1" && head -c 12 /dev/zero >"$1" && kill -9 "$(cut -d " " -f 1 "$2")"';
-      await faults.run(1, [
-        'sh',
-        '-c',
-        crash,
-        'sh',
-        `/home/fams/kafka-logs/orders-0/${'0'.repeat(20)}.timeindex`,
-        `${BASE}/run/kafka.child`,
-      ]);
+      await faults.run(1, ['sh', '-c', crash, 'sh', `${LOG_DIR}/orders-0/${'0'.repeat(20)}.timeindex`, `${BASE}/run/kafka.child`]);
       // Retention has run once this record is gone.
       await expect.poll(() => kcat.produce('witness', ['x']).then(() => true), POLL).toBe(true);
       await expect.poll(() => kcat.log('witness', 1), POLL).toEqual([[]]);
