@@ -12,6 +12,8 @@ import { renderDemoInventory, DEMO_NODE_COUNT } from '../inventory/local.js';
 import type { ComponentSpec } from '../model/component.js';
 import { requireDemoCanRun } from './demo/preflight.js';
 import { destroy } from './destroy.js';
+import { stateDirOf } from '../apply/journal.js';
+import { forgetLastSeen } from '../run/last-seen.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../run/options.js';
 import type { DeployResult } from './provision/result.js';
 import { applicationsParticipant, launch } from '../registry/hot-list.js';
@@ -43,12 +45,15 @@ export async function demo(options: DemoOptions): Promise<Outcome<DemoResult>> {
   await createDemoDirectory(place);
   if (place.note !== null) options.sink({ kind: 'note', text: place.note });
   const release = options.kafka === null ? null : resolveKafkaVersion(options.kafka);
-  if (!(await exists(inventory))) {
+  const isNew = !(await exists(inventory));
+  if (isNew) {
     const specs = componentSpecsFor({ kafka: { version: release ?? INVENTORY_DEFAULTS.kafka.version } });
     const addresses = await loopbackAddresses(specs);
     await writeFile(inventory, renderDemoInventory({ name: CLUSTER, root, addresses, ...(release !== null && { kafka: release }) }));
   }
   const { cluster } = await loadInventory(inventory);
+  // An earlier demo whose directory was deleted by hand is no lost cluster.
+  if (isNew) await forgetLastSeen(cluster, stateDirOf(CLUSTER, options.env));
   const { version } = cluster.software.kafka;
   if (release !== null && release !== version)
     throw new AppError('USAGE', `The existing demo cluster runs Kafka ${version}.`, {

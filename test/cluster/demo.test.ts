@@ -1,6 +1,6 @@
 // The local demo: interrupted and resumed, run twice, inspected by every command and in a browser, and removed completely.
 // @module-tag mvn
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -38,6 +38,8 @@ describe.skipIf(process.platform !== 'linux')('the demo', () => {
   let data: string;
   let env: NodeJS.ProcessEnv;
   let inventory = '';
+  let lastSeen = Buffer.alloc(0);
+  const lastSeenFile = (): string => join(sandbox.dir, 'state/fams-ops/demo/last-seen.json');
 
   beforeAll(() => {
     sandbox = new CliSandbox();
@@ -198,10 +200,17 @@ describe.skipIf(process.platform !== 'linux')('the demo', () => {
   it('removes its processes and directories with --down', async () => {
     const pids = (await services()).flatMap(({ pid }) => (pid === null ? [] : [pid]));
     expect(pids).toHaveLength(10);
+    lastSeen = readFileSync(lastSeenFile());
     const down = await demo('--down').ended;
     expect([down.code, parseDocument(down).result], down.stderr).toEqual([0, { inventory, removed: true }]);
     expect(pids.filter((pid) => existsSync(`/proc/${pid}`))).toEqual([]);
     expect(readdirSync(join(data, 'fams-ops'))).toEqual([]);
     expect((await demo('--down').ended).code).toBe(0);
+  });
+
+  it('starts again although this machine remembers a demo that was deleted by hand', async () => {
+    writeFileSync(lastSeenFile(), lastSeen);
+    const again = await demo().ended;
+    expect(again.code, again.stdout + again.stderr).toBe(0);
   });
 });
