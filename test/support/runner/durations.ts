@@ -103,6 +103,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/monitor': 500,
   'cluster/migration': 170,
   'cluster/migration-by-hand': 60,
+  'cluster/misleading-states': 120,
   'cluster/mirror-faults': 600,
   'cluster/mirror-slow-link': 600,
   'cluster/mirror-truncation': 250,
