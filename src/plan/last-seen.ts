@@ -1,4 +1,4 @@
-// What the operator's machine last saw of a cluster. It stands in for the deployment record once every host has lost that.
+// The operator's copy of the deployment record. It is used when no host has the record.
 import { z } from 'zod';
 import type { Cluster, Host } from '../model/cluster.js';
 import type { Deployment, DeploymentRecord } from '../model/deployments.js';
