@@ -12,16 +12,15 @@ process() {
 
 own_process=$(process $$)
 
-part_name() { part=${1%/*}/.${1##*/}.fams-put.$own_process; }
-
 # part PATH: sets $part to a temporary name next to PATH, and removes temporary files that dead processes left for PATH.
 part() {
-  part_name "$1"
-  for left in "${part%"$own_process"}"*; do
+  part=${1%/*}/.${1##*/}.fams-put.
+  for left in "$part"*; do
     [ -e "$left" ] || [ -L "$left" ] || continue
-    owner=${left##*.fams-put.}
+    owner=${left#"$part"}
     [ "$(process "${owner%%-*}")" = "$owner" ] || rm -rf -- "$left"
   done
+  part=$part$own_process
 }
 
 # Prints the result of one operation. Results are printed in order: `changed`, `ok` or `failed REASON`.
@@ -41,8 +40,8 @@ sum() {
   sum=${sum%% *}
 }
 
-# flush FILE...: syncs each file to disk before it is renamed. Skipped if `sync` is too old to accept a file, because it would flush everything.
+# flush FILE: syncs FILE to disk before it is renamed. Skipped if `sync` is too old to accept a file, because it would flush everything.
 case $(sync --help 2>&1) in
-  *FILE*) flush() { sync "$@" 2>/dev/null || :; } ;;
+  *FILE*) flush() { sync "$1" 2>/dev/null || :; } ;;
   *) flush() { :; } ;;
 esac
