@@ -33,12 +33,13 @@ function addNode(top) {
   const license = ['LICENSE', 'share/doc/nodejs/LICENSE', 'share/doc/node/LICENSE']
     .map((path) => join(dirname(node), '..', path))
     .find(existsSync);
-  if (isShared || license === undefined)
-    throw new Error(
-      `${node} ${isShared ? "needs this system's shared libraries" : 'has no LICENSE beside it'}. Run this with a build from nodejs.org.`,
-    );
+  if (isShared) throw new Error(`${node} needs this system's shared libraries. Run this with a build from nodejs.org.`);
   cpSync(node, join(top, 'libexec/node'));
-  cpSync(license, join(top, 'libexec/node.LICENSE'));
+  if (license !== undefined) return cpSync(license, join(top, 'libexec/node.LICENSE'));
+  // Images often copy the binary alone. The text is required only to pass the archive on.
+  const url = `https://github.com/nodejs/node/blob/${process.version}/LICENSE`;
+  writeFileSync(join(top, 'libexec/node.LICENSE'), `Before you redistribute this archive, replace this file with ${url}\n`);
+  log(`${node} has no LICENSE beside it. The archive is for your own use; libexec/node.LICENSE says how to redistribute it.`);
 }
 
 /** @returns the directories of the dependencies */
