@@ -29,6 +29,9 @@ export function serviceJvmFlags(java: JavaFacts, heap: string, name: string): re
 /** Uses only the C1 compiler. For a mostly idle process, this saves a third of the CPU time at startup. */
 export const JIT_C1_ONLY_FLAG = '-XX:TieredStopAtLevel=1';
 
+/** By default, Java starts a process through its jspawnhelper. After an update of Java, that is gone or rejects the running JVM. */
+export const FORK_FLAG = '-Djdk.lang.Process.launchMechanism=FORK';
+
 /** For the driver of a submitted application. Leaves the choice of garbage collector to the application. */
 export function sparkDriverJvmFlags(java: JavaFacts, heap: string): readonly string[] {
   return [`-Xmx${heap}`, ...exitOnOutOfMemory(java), ...commonFlags(java)];

@@ -3,9 +3,11 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { crawlSparkUis, expectMasked, expectOnlyExecutorLogs, SECRET, SECRET_WORD } from '../support/applications/spark-uis.js';
+import { writeBesideInventory } from '../support/applications/totals.js';
 import { describeCluster, type ClusterOptions } from '../support/bed/cluster-fixture.js';
 import { hostsWith, type TestInventory } from '../support/bed/inventory.js';
 import { ARTICLE, compileApplication, unpackSpark } from '../support/clients/spark-applications.js';
+import { updateJava } from '../support/faults/java-update.js';
 
 const TOPIC = 'user-behavior-topic';
 const CALCULATOR = 'com.ibm.spark.exercise.streaming.WebPagePopularityValueCalculator';
@@ -68,6 +70,16 @@ describeCluster("the article's applications on Kafka 0.8.2.1", { hosts: 1, inven
     await declare('help');
     await fams.succeedDespite(['host.service'], 'launch');
     await ranks('help');
+  });
+
+  it('"memory" still ends a program after an update of Java', async () => {
+    const script = 'until [ -e /tmp/grow ]; do sleep 1; done; rm /tmp/grow; head -c 200000000 /dev/zero | (tail; sleep 600) | sleep 600';
+    writeBesideInventory(fams, 'hog.sh', `#!/bin/sh\n${script}\n`);
+    await fams.writeInventory({ applications: [{ name: 'hog', type: 'command', file: 'hog.sh', memory: '64m' }] });
+    await fams.succeed('launch', '--yes');
+    await updateJava(faults, 1, 90, 'with-links');
+    await faults.run(1, ['touch', '/tmp/grow']);
+    await expect.poll(async () => (await fams.run('verify', '--fast')).stdout, { timeout: 60_000 }).toContain('allows 64 MiB');
   });
 });
 

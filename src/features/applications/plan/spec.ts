@@ -28,7 +28,7 @@ import {
   type ApplicationOnHost,
 } from './launcher-files.js';
 import { installedProgramOf } from './software.js';
-import { JIT_C1_ONLY_FLAG, sparkDriverJvmFlags } from '../../../service-files/jvm.js';
+import { FORK_FLAG, JIT_C1_ONLY_FLAG, sparkDriverJvmFlags } from '../../../service-files/jvm.js';
 import { unmatchedPatterns } from '../../../model/queries/topic-patterns.js';
 
 /** Leaves time for the application's shutdown hooks. */
@@ -40,7 +40,7 @@ const SMALL_LAUNCHER_HEAP = '48m';
 const smallLauncherFlags = ({ java }: Instance): readonly string[] => [
   // The probe of `ready` needs IPv6 for a program that listens on ::1, as Node does for "localhost".
   ...sparkDriverJvmFlags(java, SMALL_LAUNCHER_HEAP).filter((flag) => !flag.includes('preferIPv4Stack')),
-  ...['-Xms8m', '-Xmn2m', '-XX:+UseSerialGC', '-XX:-UsePerfData', JIT_C1_ONLY_FLAG, '-XX:CICompilerCount=1'],
+  ...['-Xms8m', '-Xmn2m', '-XX:+UseSerialGC', '-XX:-UsePerfData', JIT_C1_ONLY_FLAG, '-XX:CICompilerCount=1', FORK_FLAG],
   ...['-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider', '-Dslf4j.internal.verbosity=ERROR'],
 ];
 

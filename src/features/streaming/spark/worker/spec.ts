@@ -2,7 +2,7 @@ import type { Instance, Layout, ResolvedInstances } from '../../../../model/comp
 import type { StreamingComponentSpec } from '../../../../model/spark-generation.js';
 import { portOf } from '../../../../model/queries/instances.js';
 import { HOT_LIST_JOB } from '../../../../model/queries/jobs.js';
-import { JIT_C1_ONLY_FLAG } from '../../../../service-files/jvm.js';
+import { FORK_FLAG, JIT_C1_ONLY_FLAG } from '../../../../service-files/jvm.js';
 import { baseDirLayout, hostDirsOf } from '../../../../service-files/paths.js';
 import { buildJvmService } from '../../../../service-files/jvm-service.js';
 import { sparkSecretFileOf, uiAllowListFile } from '../authentication.js';
@@ -14,9 +14,6 @@ import { streamingJobsBundle, sparkInstallDirs, jobsClassPath, sparkCdsArchive, 
 import { sparkAppPortRange } from '../application-ports.js';
 import { quoteShellArg } from '../../../../errors/shell-quote.js';
 import { fillTemplate, readTemplate } from '../../../../service-files/formats/templates.js';
-
-/** By default, Java starts a process through its jspawnhelper. After an update of Java, that is gone or rejects the running JVM. */
-const FORK_FLAG = '-Djdk.lang.Process.launchMechanism=FORK';
 
 export const sparkWorkerSpec: StreamingComponentSpec = {
   name: SPARK_WORKER,
