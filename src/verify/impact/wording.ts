@@ -58,7 +58,7 @@ const applications = named('application', (targets) => [
   ...after('application ')(targets),
 ]);
 const connectors = named('connector', after('connector '));
-const users = named('user', (targets) => ['user ', 'User:'].flatMap((prefix) => after(prefix)(targets)));
+const users = named('user', (targets) => (targets.includes('User:*') ? [] : ['user ', 'User:'].flatMap((one) => after(one)(targets))));
 const groups = named('consumer group', (targets) => targets.map((target) => target.slice(0, target.lastIndexOf('/'))));
 
 const inTopics = (targets: readonly string[]): string => (targets.includes(CLUSTER_FINDING_TARGET) ? '' : ` in ${topics(targets)}`);
