@@ -8,6 +8,7 @@ import { deploymentName, isDeployed } from '../model/deployments.js';
 import { KAFKA_COMPONENT, placedInstancesOf } from '../model/queries/instances.js';
 import { checkDirsBeforeStart } from '../plan/refusals/directories.js';
 import { electionStagesAfter } from '../plan/preferred-election.js';
+import { planIndexRepairs } from '../plan/repair/stages.js';
 import { planRestart, planStart, planStop } from '../plan/services.js';
 import { expectedComponentFilter, dropUnreachableHosts, filterComponents } from '../plan/component-filter.js';
 import { isStreamingComponent } from '../plan/deployment-record.js';
@@ -89,7 +90,8 @@ export const decideServiceActions =
       filterComponents(resolved, (component) => isExpected(component) || request.components.includes(component)),
       facts,
     );
-    const stages = planOf(request, chosen, facts);
+    const planned = planOf(request, chosen, facts);
+    const stages = [...planIndexRepairs(chosen, facts, planned), ...planned];
     const refusals = firstNonEmptyRefusals(notInstalledErrors(stages, facts), checkDirsBeforeStart(chosen, facts, stages));
     const elections = electionStagesAfter(stages, chosen, facts);
     return { stages: [...stages, ...elections], notes: [], refusals, ...stopConfirmationOf(request, resolved), stopsAreTemporary: true };

@@ -8,7 +8,7 @@ import { instanceHoldsData, placedInstancesOf, quorumMembersOf } from '../../mod
 import type { PlacedInstance, ResolvedCluster } from '../../model/resolved.js';
 import { isServiceActive, startAction, stopAction } from '../../service-files/actions.js';
 import { groupBy } from '../../util/collections.js';
-import { damagedDataFiles, identityTextOf } from './damage.js';
+import { allDamagedFiles, damagedDataFiles, identityTextOf } from './damage.js';
 import { chooseRepairs, type NodeRepair } from './methods.js';
 
 interface StorageRepairPlan {
@@ -59,6 +59,19 @@ export function planStorageRepairs(resolved: ResolvedCluster, component: Compone
       ];
     }),
   };
+}
+
+/** Kafka rebuilds an index from its segment, so a start after a power cut needs no `provision` if nothing else is damaged. */
+export function planIndexRepairs({ placed }: ResolvedCluster, facts: FactsByHost, starts: readonly Stage[]): readonly Stage[] {
+  const started = starts.flatMap((stage) => stage.actions).filter(({ kind }) => kind === 'service-start');
+  const actions = placed.flatMap((node) => {
+    const host = facts.get(hostOf(node));
+    const isStarted = started.some((action) => action.host === hostOf(node) && action.component === node.instance.component);
+    const hasOnlyIndexes = allDamagedFiles(node, host).every(({ path }) => path.endsWith('index'));
+    if (!isStarted || !hasOnlyIndexes || isServiceActive(host?.services[node.instance.component])) return [];
+    return setAsideActions(node, host, damagedDataFiles(node, host), 'file');
+  });
+  return actions.length === 0 ? [] : [{ id: 'repair:indexes', title: 'Set damaged indexes aside', actions, width: 'all', after: [] }];
 }
 
 /** A broker gives up its copy of the metadata only while the controllers can serve a new one. */
