@@ -18,6 +18,7 @@ import { withCommandRun, type Run } from '../../run/run.js';
 import { requireClusterMetadata, requireTopic } from '../../run/kafka-context.js';
 import { findTopicConsumerGroups, type TopicConsumerGroup } from './consumers.js';
 import { decideDeletionOnFullDisks, describeImpactOnDisks, readIncidentOfTopic } from './delete-on-full-disk.js';
+import { reviewStateTopicDeletion } from './state-owner.js';
 import { KAFKA_INTERNAL_TOPICS, OFFSETS_TOPIC, PROBE_TOPIC } from '../../model/queries/internal-topics.js';
 import { HOT_LIST_JOB, PRODUCER_JOB } from '../../model/queries/jobs.js';
 import { FEATURES } from '../../registry/plan.js';
@@ -81,8 +82,9 @@ async function confirmDeletion(options: TopicDeleteOptions, run: Run): Promise<T
   const deletion = admin.topicDeletion(observed.facts);
   requireDeletable(name, cluster, deletion);
   if (topic === null) return [];
+  const lostState = await reviewStateTopicDeletion(name, admin);
   const readers = await findTopicConsumerGroups(name, admin, sink);
-  await confirm(name, await describeImpact(topic, readers, { cluster, metadata, admin, deletion }), options);
+  await confirm(name, [...(await describeImpact(topic, readers, { cluster, metadata, admin, deletion })), ...lostState], options);
   return readers;
 }
 

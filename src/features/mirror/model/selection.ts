@@ -1,8 +1,7 @@
 // Which topics a pair mirrors: those of `mirror.topics`, and the state topics of the stream processors that read them.
 // Invariant: a group's offsets never move to the other cluster in a planned failover without its changelogs and repartition topics.
 import type { GroupWithOffsets } from '../../../model/observed.js';
-import { isQuixChangelog, isQuixChangelogOf } from '../../../model/queries/quix-streams.js';
-import { isRepartitionTopic } from '../../../model/queries/topics.js';
+import { inputsOf, isStateTopicName, ownersOf } from '../../../model/queries/state-topics.js';
 import { observeMember } from './configs.js';
 import { activeRecordOf, type MirrorTopic, type Pair, type PairMember } from './member.js';
 import { isSelectedTopic } from './names.js';
@@ -21,35 +20,7 @@ export function topicFilterOf(...pairMembers: readonly (PairMember | null)[]): (
   return (topic) => recorded.has(topic) || (isSelectedTopic(topic, patterns) && !internal.has(topic));
 }
 
-const QUIX_REPARTITION_PREFIX = 'repartition__';
-
-const isQuixTopic = (name: string): boolean => isQuixChangelog(name) || name.startsWith(QUIX_REPARTITION_PREFIX);
-
-/** Kafka Streams and Faust use the same suffixes. */
-export const hasStateName = (name: string): boolean =>
-  isSelectedTopic(name, ['*']) && (isQuixTopic(name) || name.endsWith('-changelog') || isRepartitionTopic(name));
-
-const isNamedAfter = (topic: string, group: string): boolean =>
-  isQuixTopic(topic)
-    ? isQuixChangelogOf(topic, group) || topic.startsWith(`${QUIX_REPARTITION_PREFIX}${group}--`)
-    : topic.startsWith(`${group}-`) && topic !== `${group}-changelog`;
-
-const inputsOf = ({ partitions, members }: GroupWithOffsets): readonly string[] => [
-  ...new Set([...partitions.map(({ topic }) => topic), ...(members ?? []).flatMap(({ topics }) => topics ?? [])]),
-];
-
-/** Kafka Streams commits its stream time with each offset, which a plain consumer does not. */
-const seemsKafkaStreams = ({ type, partitions }: GroupWithOffsets): boolean =>
-  type === 'streams' || partitions.some(({ metadata }) => metadata !== undefined);
-
-/** `job-eu-sums-changelog` may belong to `job` or to `job-eu`. Faust names a repartition topic after its agent, so its reader owns it. */
-function ownersOf(topic: string, groups: readonly GroupWithOffsets[]): readonly GroupWithOffsets[] {
-  const named = groups
-    .filter(({ name }) => isNamedAfter(topic, name))
-    .toSorted((a, b) => Number(seemsKafkaStreams(b)) - Number(seemsKafkaStreams(a)) || b.name.length - a.name.length);
-  const readers = isRepartitionTopic(topic) ? groups.filter((group) => inputsOf(group).includes(topic)) : [];
-  return [...named.slice(0, 1), ...readers];
-}
+export const hasStateName = (name: string): boolean => isSelectedTopic(name, ['*']) && isStateTopicName(name);
 
 /** Repeats until nothing is added, because a stream processor may read the changelog of another one. */
 function withOwnedTopics(
