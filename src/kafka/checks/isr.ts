@@ -2,7 +2,7 @@
 import { attributeToHostOutage, CLUSTER_FINDING_TARGET, crit, ok, warn, check } from '../../model/checks/check.js';
 import { changes, remedy, ops, conditional } from '../../model/checks/remedy.js';
 import { pluralize, formatList } from '../../util/text.js';
-import type { Finding } from '../../model/check.js';
+import type { Finding, Remedy } from '../../model/check.js';
 import type { HostName } from '../../model/cluster.js';
 import type { ClusterMetadata, PartitionState, TopicState } from '../../model/observed.js';
 import { minIsr, activeTopics } from '../../model/queries/topics.js';
@@ -58,7 +58,7 @@ function judgePartition(
       : partition.offline !== undefined
         ? OFFLINE_LOG_DIR_HINT
         : running.length > 0
-          ? remedy`The broker is running and should catch up. If it does not, look for a blocked port or dropped large packets (MTU) between the brokers first: see the host.peers check. After a full disk, run ${conditional(ops.restart('kafka', ...running))}.`
+          ? catchUpRemedy(partition, running)
           : remedy`Start broker ${formatList(missing.filter((id) => !brokers.some((broker) => broker.id === id)).map(String))} with ${ops.start('kafka')} and check ${ops.logs('kafka')}. Its replicas catch up automatically. If its host is lost, run ${conditional(changes('fams-ops replace HOST'))} instead.`;
   const effect = `writes with acks=-1 are rejected${strictMinIsr === true ? ', and consumers get no new records' : ''}`;
   if (isr.length < required) return [crit(target, isr.length, `${summary}, min.insync.replicas is ${required}: ${effect}`, fix)];
@@ -66,6 +66,11 @@ function judgePartition(
   const message = `${summary}; the ISR is missing broker ${formatList(missing.map(String))}`;
   return [isr.length === 1 ? crit(target, 1, `${message}; no redundancy is left`, fix) : warn(target, isr.length, message, fix)];
 }
+
+const catchUpRemedy = ({ target }: PartitionState, running: readonly HostName[]): Remedy =>
+  target === undefined
+    ? remedy`The broker is running and should catch up. If it does not, look for a blocked port or dropped large packets (MTU) between the brokers first: see the host.peers check. After a full disk, run ${conditional(ops.restart('kafka', ...running))}.`
+    : remedy`The partition is being reassigned, and its new replicas join the ISR once they have copied it. See the kafka.pending check.`;
 
 function healthySummary(topics: readonly TopicState[]): string {
   const partitions = topics.flatMap((topic) => topic.partitions);

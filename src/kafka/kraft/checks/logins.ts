@@ -1,5 +1,7 @@
-import type { Finding } from '../../../model/check.js';
-import { check, CLUSTER_FINDING_TARGET, ok, okFindingWithAdvice, ops, remedy, warn } from '../../../model/checks/check.js';
+import type { Finding, Remedy } from '../../../model/check.js';
+import type { Instance } from '../../../model/component.js';
+import { applicationNameOf, isApplication } from '../../../model/queries/applications.js';
+import { check, CLUSTER_FINDING_TARGET, conditional, ok, okFindingWithAdvice, ops, remedy, warn } from '../../../model/checks/check.js';
 import { groupBy } from '../../../util/collections.js';
 import { isPublicIpv4 } from '../../../util/private-networks.js';
 import { escapeInvisibleChars, formatList } from '../../../util/text.js';
@@ -27,7 +29,7 @@ export const kafkaLogins = check({
     'It is a warning if the password or token of a client has been refused for warnSeconds, and still is. Failed handshakes, and ' +
     'a public address unless the inventory lists clients, are only advice, because any scanner that reaches the port causes them. ' +
     'A broker logs at most 30 failures a minute, without the user name.',
-  judge: ({ failures }, { cluster }, _placed, limits) => {
+  judge: ({ failures }, { cluster, instances }, _placed, limits) => {
     const recent = [...failures.values()].flat().filter(({ ageMs }) => Math.abs(ageMs) <= WINDOW_MINUTES * 60_000);
     const clients = [...groupBy(recent, ({ client }) => client).values()]
       .filter(({ length }) => length >= MIN_FAILURES)
@@ -38,11 +40,23 @@ export const kafkaLogins = check({
     );
     const others = clients.filter((own) => !lockedOut.includes(own));
     return [
-      ...lockedOut.map((own) => findingOf(warn, escapeInvisibleChars(own[0].client), [own])),
+      ...lockedOut.map((own) => ({
+        ...findingOf(warn, escapeInvisibleChars(own[0].client), [own]),
+        ...applicationsRemedy(own[0].client, instances),
+      })),
       ...(others.length === 0 ? [] : [findingOf(okFindingWithAdvice, CLUSTER_FINDING_TARGET, others)]),
     ];
   },
 });
+
+/** A launched application keeps the secrets of its last launch. Null if that address has none. */
+function applicationsRemedy(address: string, instances: readonly Instance[]): Remedy | null {
+  const names = instances.flatMap(({ host, component }) =>
+    host.address === address && isApplication(component) ? applicationNameOf(component) : [],
+  );
+  if (names.length === 0) return null;
+  return remedy`That host runs ${formatList(names)}. If one of them logs in with a password that has changed, run ${conditional(ops.launch)}. Otherwise, find the client at that address. ${LOGIN_ADVICE}`;
+}
 
 function isStillRefused(failures: readonly FailedLogin[], forMs: number): boolean {
   const ages = failures.filter(({ isTls }) => !isTls).map(({ ageMs }) => ageMs);
