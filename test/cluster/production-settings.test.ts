@@ -221,6 +221,8 @@ describeCluster('production settings', options, ({ bed, fams, faults, kcat }) =>
       240_000,
       async () => (await kcat.consume(repartition)).length === 0 || output.slice(-2000),
     );
+    const changelog = (await kcat.metadata()).topics.find(({ topic }) => topic.endsWith('-changelog'))?.topic ?? '';
+    expect((await fams.fail(5, 'DATA_REFUSED', 'topics', 'delete', changelog, '--confirm', changelog)).what).toContain('keeps its state');
     app.kill('SIGKILL');
     expect((await fams.succeed('plan')).result.notes).toEqual([]);
   });

@@ -114,6 +114,11 @@ describe('kafka.isr', () => {
     expect(stopped[0]?.fix).toContain('Start broker 2 with "fams-ops start kafka"');
   });
 
+  it('advises no restart for a replica that a reassignment is adding', () => {
+    const { topics } = withPartition(clusterMetadata, 0, { isr: [0, 1], target: [1, 2] });
+    expect(judge(kafkaIsr, { topics })).toMatchObject([{ status: 'warn', commands: [] }]);
+  });
+
   it("is critical below the topic's min.insync.replicas, and ignores the broker config as Kafka 0.8 does", () => {
     const with2 = { 'min.insync.replicas': '2' };
     expect(partition([0], resolved, with2)[0]).toMatchObject({

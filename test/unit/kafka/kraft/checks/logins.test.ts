@@ -4,7 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { kafkaLogins } from '../../../../../src/kafka/kraft/checks/logins.js';
 import { failedLoginsSource, parseFailedLogins } from '../../../../../src/kafka/kraft/security/live/failed-logins.js';
 import { buildCheckEvidence, perHostEvidenceEntry } from '../../../../../src/model/checks/evidence.js';
+import { resolveClusterFromInventory } from '../../../../../src/run/assumed.js';
 import { evaluateChecks } from '../../../../../src/verify/judge.js';
+import { clusterWith, HOSTS } from '../../../../support/applications/fixtures.js';
 import { clusterFor } from '../../../../support/fixtures/facts.js';
 import { FUZZ_SEED } from '../../../../support/fuzz/fuzz-limits.js';
 
@@ -20,11 +22,12 @@ const lines = (count: number, client: string, reason: string, time = '2026-12-31
       `(channelId=10.0.0.1:9093-${client}:5000${i}-1-${i}) (${reason})`,
   );
 
-function reportsOf(log: readonly string[] | null) {
+function reportsOf(log: readonly string[] | null, resolved = clusterFor({ kafka: '4.4.0', access: 'closed', hosts: ['a'] })) {
   const read =
     log === null ? { ok: false as const, reason: 'unreadable' } : { ok: true as const, value: parseFailedLogins([NOW, ...log].join('\n')) };
-  const evidence = buildCheckEvidence([perHostEvidenceEntry(failedLoginsSource, new Map([['a', read]]))]);
-  return evaluateChecks([kafkaLogins], { evidence, ms: {} }, clusterFor({ kafka: '4.4.0', access: 'closed', hosts: ['a'] }));
+  const reads = new Map(resolved.cluster.hosts.map(({ name }) => [name, read]));
+  const evidence = buildCheckEvidence([perHostEvidenceEntry(failedLoginsSource, reads)]);
+  return evaluateChecks([kafkaLogins], { evidence, ms: {} }, resolved);
 }
 
 describe('kafka.logins', () => {
@@ -51,6 +54,11 @@ describe('kafka.logins', () => {
   ])('judges %s', (_, client, reason, last, status) => {
     const log = [...lines(4, client, reason), ...lines(1, client, reason, `2027-01-01 ${last}`)];
     expect(reportsOf(log)).toMatchObject([{ status, target: status === 'warn' ? client : 'cluster' }]);
+  });
+
+  it('names the applications at the address of a refused client', () => {
+    const log = [...lines(4, HOSTS[0], PASSWORD), ...lines(1, HOSTS[0], PASSWORD, '2027-01-01 00:01:50')];
+    expect(reportsOf(log, resolveClusterFromInventory(clusterWith({})))[0]?.fix).toMatch(/That host runs totals\..*fams-ops launch/);
   });
 
   it('is unknown if the log cannot be read', () => {
