@@ -68,7 +68,9 @@ export function titleOf({ cluster, headlines, notices: [first] }: Pick<Message, 
   const start = `${label} ${headline}`;
   const ofJob = JOB_PROBLEMS.get(problem.check);
   if (ofJob !== undefined) return `${start} ${ofJob}: ${nameOf(problem)}`;
-  return problem.isInHeadline && problem.cluster in headlines ? start : `${start} Cause: ${nameOf(problem)}`;
+  if (problem.isInHeadline && problem.cluster in headlines) return start;
+  // The headline covers the whole cluster, so it may well be about another problem than a minor one that has no consequences.
+  return `${start} ${problem.isUrgent || problem.consequences.length > 0 ? 'Cause' : 'Problem'}: ${nameOf(problem)}`;
 }
 
 function noticeLines(notice: Notice, detail: Detail): readonly string[] {
