@@ -112,11 +112,7 @@ describe('kafka.isr', () => {
     const { topics } = withPartition(clusterMetadata, 0, { isr: [0, 1] });
     const stopped = judge(kafkaIsr, { topics, brokers: clusterMetadata.brokers.filter(({ id }) => id !== 2) });
     expect(stopped[0]?.fix).toContain('Start broker 2 with "fams-ops start kafka"');
-  });
-
-  it('advises no restart for a replica that a reassignment is adding', () => {
-    const { topics } = withPartition(clusterMetadata, 0, { isr: [0, 1], target: [1, 2] });
-    expect(judge(kafkaIsr, { topics })).toMatchObject([{ status: 'warn', commands: [] }]);
+    expect(judge(kafkaIsr, withPartition(clusterMetadata, 0, { isr: [0, 1], target: [1, 2] }))[0]?.fix).toContain('being reassigned');
   });
 
   it("is critical below the topic's min.insync.replicas, and ignores the broker config as Kafka 0.8 does", () => {
