@@ -4,6 +4,7 @@ import type { HostName } from '../../../model/cluster.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { clientListenersSource, listenerProblems, type ClientListenerEvidence } from '../security/live/client-listeners.js';
 import { removeBrokerConfigsCommand } from '../security/removal-commands.js';
+import { kafkaListenerCertificate } from './listener-certificate.js';
 
 export const kafkaClientListener = check({
   id: 'kafka.client-listener',
@@ -35,5 +36,7 @@ function judgeBroker(host: HostName, { listeners, overrides }: ClientListenerEvi
     overrides.length === 0
       ? restore
       : remedy`Dynamic configs override its listener settings. Remove them ${removeBrokerConfigsCommand(resolved, overrides)}. If the failure remains: ${conditional(ops.restart('kafka', host))}.`;
-  return crit(target, problems.length, problems.join('; '), fix);
+  const finding = crit(target, problems.length, problems.join('; '), fix);
+  // A restart does not renew a certificate, and would cut off the clients that are still connected.
+  return listeners.some(({ isExpired }) => isExpired) ? { ...finding, causedBy: { id: kafkaListenerCertificate.id, target } } : finding;
 }

@@ -40,6 +40,8 @@ export interface ClientListenerProbe {
   readonly failure: string | null;
   /** PEM: the chain that the listener sends; null for plaintext, or if no handshake completes. */
   readonly presented: string | null;
+  /** Set if the probe has failed, and a certificate of that chain has expired. */
+  readonly isExpired?: true;
 }
 
 export interface ClientListenerEvidence {
@@ -105,10 +107,13 @@ async function readClientListeners(
       advertised: advertisedEndpoint(advertised, name),
       failure,
       presented,
+      ...(failure !== null && certificatesIn(presented ?? '').some(hasExpired) && { isExpired: true }),
     };
   });
   return { listeners: await Promise.all(listeners), overrides };
 }
+
+const hasExpired = (pem: string): boolean => (parseCertificate(pem)?.notAfter ?? Infinity) < Date.now();
 
 /**
  * A broker may advertise another name than the inventory's until its next restart, but only one that fams-ops gave it. Those names are in

@@ -48,6 +48,15 @@ describe('kafka.client-listener', () => {
     expect(report?.fix).toContain('--alter --entity-type brokers --entity-name 0 --delete-config listeners"');
   });
 
+  it('traces a failed handshake to the certificate only if that has expired', () => {
+    const causes = [{ isExpired: true } as const, {}].map((change) => {
+      const read = { ok: true, value: { listeners: [{ ...HEALTHY, failure: 'no handshake', ...change }], overrides: [] } } as const;
+      const evidence = buildCheckEvidence([perHostEvidenceEntry(clientListenersSource, new Map([['a', read]]))]);
+      return kafkaClientListener.judge({ evidence, resolved: cluster, hosts: ['a'], placed: cluster.placed })[0]?.causedBy?.id;
+    });
+    expect(causes).toEqual(['kafka.listener-certificate', undefined]);
+  });
+
   it('is unknown when the broker is down', () => {
     expect(reportOf({ ok: false, reason: 'connection refused' })).toMatchObject([{ status: 'unknown', target: 'a/kafka' }]);
   });
