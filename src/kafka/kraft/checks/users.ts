@@ -29,7 +29,9 @@ export const kafkaUsers = check({
   impact: ({ target, status, value }) => {
     if (value === DENIED) return 'access-differs';
     if (!target.startsWith('user ') || status === 'unknown') return null;
-    return status === 'crit' ? 'logins-fail' : 'access-differs';
+    if (status === 'crit') return 'logins-fail';
+    // A credential that has left the inventory has no count of mismatches, and still works.
+    return value === null ? null : 'access-differs';
   },
   explain:
     'Compares the ACLs and quota of each user with the inventory. A missing ACL blocks an application, and an extra one grants too much; both ' +

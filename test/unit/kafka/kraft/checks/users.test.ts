@@ -133,6 +133,11 @@ describe('kafka.users with unmanaged ACLs and credentials', () => {
     expect(found.flatMap((one) => (one.status === 'ok' ? [] : [impactOfFinding(kafkaUsers, one)]))).toEqual(['access-differs']);
   });
 
+  it('does not say that of a user that has left the inventory and still has access', () => {
+    const found = judged({ ok: true, value: HEALTHY }, []);
+    expect(found.map((one) => [one.status, impactOfFinding(kafkaUsers, one)])).toEqual([['warn', null]]);
+  });
+
   it('reports a manually created user in one note, without affecting the verdict', () => {
     const found = unmanaged({
       ...withCredential('legacy'),
