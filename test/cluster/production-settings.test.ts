@@ -222,7 +222,7 @@ describeCluster('production settings', options, ({ bed, fams, faults, kcat }) =>
       async () => (await kcat.consume(repartition)).length === 0 || output.slice(-2000),
     );
     const changelog = (await kcat.metadata()).topics.find(({ topic }) => topic.endsWith('-changelog'))?.topic ?? '';
-    expect((await fams.fail(5, 'DATA_REFUSED', 'topics', 'delete', changelog, '--confirm', changelog)).what).toContain('keeps its state');
+    expect((await fams.fail(5, 'RISK_REFUSED', 'topics', 'delete', changelog, '--confirm', changelog)).what).toContain('keeps its state');
     app.kill('SIGKILL');
     expect((await fams.succeed('plan')).result.notes).toEqual([]);
   });

@@ -18,7 +18,7 @@ import { withCommandRun, type Run } from '../../run/run.js';
 import { requireClusterMetadata, requireTopic } from '../../run/kafka-context.js';
 import { findTopicConsumerGroups, type TopicConsumerGroup } from './consumers.js';
 import { decideDeletionOnFullDisks, describeImpactOnDisks, readIncidentOfTopic } from './delete-on-full-disk.js';
-import { reviewStateTopicDeletion } from './state-owner.js';
+import { requireNoStateOwner } from './state-owner.js';
 import { KAFKA_INTERNAL_TOPICS, OFFSETS_TOPIC, PROBE_TOPIC } from '../../model/queries/internal-topics.js';
 import { HOT_LIST_JOB, PRODUCER_JOB } from '../../model/queries/jobs.js';
 import { FEATURES } from '../../registry/plan.js';
@@ -27,7 +27,7 @@ export interface TopicDeleteOptions extends FlowOptions {
   readonly topic: string;
   /** Topic name given with `--confirm`; null to prompt for it. */
   readonly confirm: string | null;
-  /** For the restart of a broker with a full disk. */
+  /** For the restart of a broker with a full disk, and for a stream processor's state. */
   readonly allow: readonly RiskName[];
 }
 
@@ -69,9 +69,13 @@ async function confirmDeletion(options: TopicDeleteOptions, run: Run): Promise<T
   const { topic: name, sink, signal } = options;
   const observed = await run.observe(options);
   const admin = run.dependencies.createAdmin(observed.resolved, { ...run.connections.live, signal });
+  const checkOwner = async (): Promise<void> => {
+    if (!options.allow.includes('data-loss')) await requireNoStateOwner(name, observed.resolved, admin);
+  };
   const incident = await readIncidentOfTopic(name, observed, run);
   if (incident !== null) {
     requireDeletable(name, cluster, admin.topicDeletion(observed.facts));
+    if (!incident.isOutage) await checkOwner();
     const readers = incident.isOutage ? null : await findTopicConsumerGroups(name, admin, sink);
     const consumers = readers === null ? 'Its consumers could not be read.' : consumersText(readers);
     await confirm(name, [...describeImpactOnDisks(name, incident), consumers, ...inventoryNotes(name, cluster)], options);
@@ -82,9 +86,9 @@ async function confirmDeletion(options: TopicDeleteOptions, run: Run): Promise<T
   const deletion = admin.topicDeletion(observed.facts);
   requireDeletable(name, cluster, deletion);
   if (topic === null) return [];
-  const lostState = await reviewStateTopicDeletion(name, admin);
+  await checkOwner();
   const readers = await findTopicConsumerGroups(name, admin, sink);
-  await confirm(name, [...(await describeImpact(topic, readers, { cluster, metadata, admin, deletion })), ...lostState], options);
+  await confirm(name, await describeImpact(topic, readers, { cluster, metadata, admin, deletion }), options);
   return readers;
 }
 

@@ -1,27 +1,31 @@
 // A stream processor commits no offsets for its changelog, so it is not among the topic's consumers. Without the topic, it goes on from its
 // committed offsets with empty stores, and its results are wrong.
 import { AppError } from '../../errors/app-error.js';
+import { featureResourcesOf } from '../../model/feature-resources.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import { isStateTopicName, ownersOf } from '../../model/queries/state-topics.js';
+import type { ResolvedCluster } from '../../model/resolved.js';
 
-/**
- * @returns what the user must know before the deletion of a topic with a stream processor's state; nothing for any other topic
- * @throws AppError DATA_REFUSED while that processor runs
- */
-export async function reviewStateTopicDeletion(topic: string, admin: Pick<KafkaAdmin, 'groups'>): Promise<readonly string[]> {
-  if (!isStateTopicName(topic)) return [];
+const refusal = (topic: string, why: string, todo: string): AppError =>
+  new AppError('RISK_REFUSED', `Cannot delete topic ${topic}: ${why} (risk: data-loss). Nothing was changed.`, {
+    todo: [todo, 'If you are about to restore the topic, or it has no such state, add --allow data-loss.'],
+  });
+
+/** A standby only has a copy of the state. @throws AppError RISK_REFUSED while a group depends on the topic, or may */
+export async function requireNoStateOwner(
+  topic: string,
+  resolved: Pick<ResolvedCluster, 'featureResources'>,
+  admin: Pick<KafkaAdmin, 'groups'>,
+): Promise<void> {
+  if (!isStateTopicName(topic) || featureResourcesOf(resolved).mirror?.role === 'standby') return;
   const { groups, missing } = await admin.groups();
   const [owner] = ownersOf(topic, groups);
-  if (owner === undefined)
-    return missing.length === 0 ? [] : ['It may have the state of a stream processor whose group could not be read.'];
-  const startOver = `To process its input again, also run "fams-ops groups delete ${owner.name}".`;
-  if ((owner.members?.length ?? 0) > 0)
-    throw new AppError(
-      'DATA_REFUSED',
-      `Cannot delete topic ${topic}: the running group ${owner.name} keeps its state in it. Nothing was changed.`,
-      {
-        todo: [`Stop that application, wait until "fams-ops groups" shows no members, then try again. ${startOver}`],
-      },
+  if (owner !== undefined)
+    throw refusal(
+      topic,
+      `the group ${owner.name} keeps its state in it, and would go on from its offsets without that state`,
+      `To start over, stop that application, run "fams-ops groups delete ${owner.name}", then try again.`,
     );
-  return [`The group ${owner.name} keeps its state in the topic, and would go on from its offsets without that state. ${startOver}`];
+  if (missing.length > 0)
+    throw refusal(topic, 'it may have the state of a group that could not be read', 'Run "fams-ops verify" to find the cause.');
 }

@@ -1,22 +1,27 @@
-// What topics delete says of a stream processor's changelog.
+// When topics delete refuses a stream processor's changelog.
 import { expect, it } from 'vitest';
-import { reviewStateTopicDeletion } from '../../../../src/flows/topics/state-owner.js';
-import type { GroupMember } from '../../../../src/model/observed.js';
+import { requireNoStateOwner } from '../../../../src/flows/topics/state-owner.js';
+import { featureResourcesOf } from '../../../../src/model/feature-resources.js';
 
-const MEMBER: GroupMember = { id: 'one', clientId: 'one', host: '10.0.0.1', topics: ['sales'] };
+const CHANGELOG = 'counter-counts-changelog';
 
-const review = (topic: string, members: readonly GroupMember[], missing: readonly string[] = []): Promise<readonly string[]> =>
-  reviewStateTopicDeletion(topic, { groups: () => Promise.resolve({ groups: [{ name: 'counter', members, partitions: [] }], missing }) });
-
-it.each(['counter-counts-changelog', 'changelog__counter--default'])('refuses %s only while its group runs', async (topic) => {
-  await expect(review(topic, [MEMBER])).rejects.toThrow('the running group counter keeps its state in it');
-  expect(await review(topic, [])).toEqual([expect.stringContaining('fams-ops groups delete counter')]);
+const adminWith = (missing: readonly string[] = []): Parameters<typeof requireNoStateOwner>[2] => ({
+  groups: () => Promise.resolve({ groups: [{ name: 'counter', members: [], partitions: [] }], missing }),
 });
 
-it.each(['counter-output', 'other-counts-changelog'])('says nothing of %s', async (topic) => {
-  expect(await review(topic, [MEMBER])).toEqual([]);
+it.each([CHANGELOG, 'changelog__counter--default'])('refuses %s while its group exists, also without members', async (topic) => {
+  await expect(requireNoStateOwner(topic, {}, adminWith())).rejects.toThrow('the group counter keeps its state in it');
 });
 
-it('says if the owner may be a group that could not be read', async () => {
-  expect(await review('other-counts-changelog', [], ['Broker 1 is down.'])).toEqual([expect.stringContaining('could not be read')]);
+it.each(['counter-output', 'other-counts-changelog'])('accepts %s', async (topic) => {
+  await expect(requireNoStateOwner(topic, {}, adminWith())).resolves.toBeUndefined();
+});
+
+it('refuses if the owner may be a group that could not be read', async () => {
+  await expect(requireNoStateOwner('other-counts-changelog', {}, adminWith(['Broker 1 is down.']))).rejects.toThrow('could not be read');
+});
+
+it('accepts the copy on a standby', async () => {
+  const featureResources = { ...featureResourcesOf({}), mirror: { role: 'standby', topics: [CHANGELOG] } } as const;
+  await expect(requireNoStateOwner(CHANGELOG, { featureResources }, adminWith())).resolves.toBeUndefined();
 });

@@ -27,7 +27,7 @@ export function reviewQuixChangelogs(
   if (allowDataLoss) return [problem];
   throw new AppError('DATA_REFUSED', problem, {
     todo: [
-      'Restore those topics too: add them to --topics. If the backup has them and this is refused for their records, stop the program and delete them with "fams-ops topics delete".',
+      'Restore those topics too: add them to --topics. If the backup has them and this is refused for their records, stop the program and delete them with "fams-ops topics delete TOPIC --allow data-loss".',
       'Or accept the loss of that state with --allow data-loss.',
     ],
   });
