@@ -72,13 +72,20 @@ export const hostIdentity = check({
         ...findDamagedKraftFiles(layout, host).map(({ path, problem }) =>
           crit(target, path, `${host.host}:${path} ${problem}: ${instance.component} cannot start with it`, repairRemedy(resolved, facts)),
         ),
-      ].map((finding) => asRootCause(deployedDirs.length === 0 ? [] : [target], finding));
+      ].map((finding) => asRootCause(deployedDirs.length === 0 ? servicesLostWith(host, resolved) : [target], finding));
     });
     const bad = findings.filter((finding) => finding.status !== 'ok');
     if (bad.length > 0 || findings.length === 0) return bad;
     return [ok(CLUSTER_FINDING_TARGET, findings.length, `${pluralize(findings.length, 'identity file')} verified`)];
   },
 });
+
+/** A host on which something was launched has been provisioned, so it has lost its disk if nothing is left of that. */
+function servicesLostWith({ host, services }: HostFacts, { instances, deploymentRecord }: ResolvedCluster): readonly string[] {
+  const own = instances.filter((instance) => instance.host.name === host).map(({ component }) => component);
+  const wasLaunched = deploymentRecord.deployments.some((one) => one.host === host && one.isCarried !== true);
+  return wasLaunched && own.every((component) => services[component]?.state === 'absent') ? own.map((one) => `${host}/${one}`) : [];
+}
 
 const BLANK_FIX = remedy`Run ${ops.provision}, which creates an empty cluster. If this one had data, first check that its disks are mounted, and afterwards run ${conditional(changes('fams-ops restore DIR'))} before ${conditional(ops.launch)}.`;
 

@@ -5,7 +5,18 @@ import type { DeployedConfig } from '../../../src/model/component.js';
 import type { DirFacts, HostFacts } from '../../../src/model/facts.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../src/model/resolved.js';
 import { hostIdentity } from '../../../src/verify/checks/identity.js';
-import { type Answers, brief, healthy, hostFacts, read, reportsOf, resolvedCluster, withHost } from '../../support/fixtures/evidence.js';
+import { hostService } from '../../../src/verify/checks/service.js';
+import {
+  type Answers,
+  brief,
+  healthy,
+  hostFacts,
+  judge,
+  read,
+  reportsOf,
+  resolvedCluster,
+  withHost,
+} from '../../support/fixtures/evidence.js';
 import { service } from '../../support/fixtures/service-facts.js';
 
 const resolved = resolvedCluster();
@@ -53,6 +64,17 @@ describe('host.identity', () => {
     const reports = reportsOf(hostIdentity, blank, resolved);
     expect(brief(reports)).toEqual(['crit cluster']);
     expect(reports[0]?.fix).toMatch(/provision.*restore DIR.*before.*launch/);
+  });
+
+  it.each([
+    [[{ component: 'producer', host: 'n2' }], 'host.identity'],
+    [[], undefined],
+  ] as const)('is the cause of the missing services of an empty host only if something was launched there: %j', (deployments, cause) => {
+    const services = { kafka: service({ state: 'absent' }), zookeeper: service({ state: 'absent' }) };
+    const launched = { ...resolved, deploymentRecord: { sequence: 1, deployments, damaged: [] } };
+    const evidence = n2(() => ({ dirs: {}, services }));
+    const reports = judge([hostService, hostIdentity], { evidence, ms: {} }, launched);
+    expect(reports.find(({ id, target }) => id === 'host.service' && target === 'n2/kafka')?.causedBy?.id).toBe(cause);
   });
 
   it('is critical if the directory is missing', () => {
