@@ -26,8 +26,13 @@ export const decideHostReplacement =
   async (observation: ObservationWithReadCache, run: Run, probing: boolean): Promise<ReconcileDecision> => {
     let decision = withoutStricterRetention(await planReplacement(host, participants)(observation, run, probing), observation);
     for (const one of participants) decision = (await one.planReplacement?.(decision, observation, run)) ?? decision;
-    return { ...decision, notes: [...decision.notes, ...rackSpreadNotes(host, observation)] };
+    return { ...decision, notes: [...decision.notes, ...rackSpreadNotes(host, observation), ...throttleNotes(observation)] };
   };
+
+const throttleNotes = ({ metadata }: ObservationWithReadCache): readonly string[] =>
+  metadata.ok && metadata.value.throttle !== undefined
+    ? [`a drain or rebalance has set a replication throttle of ${metadata.value.throttle / 1e6} MB/s, which can also slow this copy`]
+    : [];
 
 const planReplacement =
   (host: HostName, participants: readonly ProvisionParticipant[]) =>
