@@ -23,6 +23,7 @@ TERMINATED = threading.Event()
 THREAD_FAILED = threading.Event()
 CLEANUP_SECONDS = 10
 PARENT_POLL_SECONDS = 0.2
+START_TICKS = 6000
 EXCEPTION_LINE = re.compile(r"^(?:Caused by: |: )?((?:\w+\.)*\w*(?:Error|Exception)\b.*)$", re.MULTILINE)
 JVM_FRAME = re.compile(r"^\s+(?:at |\.\.\. \d+ more).*\n?", re.MULTILINE)
 
@@ -72,15 +73,44 @@ def interrupt_on_sigterm() -> None:
     os.register_at_fork(after_in_child=restore_default)
 
 
+def start_ticks_of(process: str) -> int:
+    with open(f"/proc/{process}/stat", "rb") as file:
+        return int(file.read().rpartition(b")")[2].split()[19])
+
+
+def report_lost_thread(lost: threading.Thread, error_type: type) -> None:
+    """Runs in the daemon thread that ends; see LostThread.java."""
+    marker = os.path.join(os.path.dirname(TRACEBACK_FILE), "fams-ops-lost-thread")
+
+    def count_like() -> int:
+        return [re.sub(r"\d+", "", thread.name) for thread in threading.enumerate()].count(re.sub(r"\d+", "", lost.name))
+
+    def await_replacement(complete: int) -> None:
+        lost.join()
+        while count_like() < complete:
+            time.sleep(1)
+        with contextlib.suppress(OSError):
+            os.remove(marker)
+
+    if TRACEBACK_FILE != os.devnull and start_ticks_of("thread-self") - start_ticks_of("self") < START_TICKS:
+        with open(marker, "w", encoding="utf-8") as file:
+            file.write(error_type.__name__)
+        threading.Thread(target=await_replacement, args=[count_like()], name="fams-ops-lost-thread", daemon=True).start()
+
+
 def crash_with_threads() -> None:
     """Python only prints the exception of a thread, so a program that has lost its consumer would run on, or exit with 0."""
     pid = os.getpid()
 
     def crash(failure: "threading.ExceptHookArgs") -> None:
         print_failure(failure)
-        if failure.thread is None or failure.thread.daemon or issubclass(failure.exc_type, SystemExit):
+        if failure.thread is None or issubclass(failure.exc_type, SystemExit):
             return
         if os.getpid() != pid or TERMINATED.is_set() or THREAD_FAILED.is_set():
+            return
+        if failure.thread.daemon:
+            with contextlib.suppress(OSError, RuntimeError):
+                report_lost_thread(failure.thread, failure.exc_type)
             return
         THREAD_FAILED.set()
         record(failure.exc_value)

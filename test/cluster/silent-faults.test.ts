@@ -1,5 +1,6 @@
 // Faults that leave every service running and every setting as declared. verify must report them, and its remedies must help.
 import { dirname, join } from 'node:path';
+import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { writeBesideInventory } from '../support/applications/totals.js';
 import { describeGenerations } from '../support/bed/cluster-fixture.js';
@@ -28,6 +29,30 @@ if __name__ == "__main__":
         worker.start()
     for worker in workers:
         worker.join()
+`;
+
+const PYTHON_DAEMON = `import os, threading, time
+
+def poll():
+    while not os.path.exists("/tmp/blip"):
+        time.sleep(0.1)
+    raise KeyError("price")
+
+threading.Thread(target=poll, daemon=True).start()
+time.sleep(6000)
+`;
+
+const JAVA_DAEMON = `public class Poller {
+  public static void main(String[] args) throws Exception {
+    Thread poller = new Thread(() -> {
+      while (!new java.io.File("/tmp/blip").exists()) java.util.concurrent.locks.LockSupport.parkNanos(100_000_000);
+      throw new IllegalStateException("price");
+    });
+    poller.setDaemon(true);
+    poller.start();
+    Thread.sleep(6_000_000);
+  }
+}
 `;
 
 const HIDDEN_FAILURE = `import logging
@@ -91,7 +116,7 @@ describeGenerations(
       const pool = { name: 'pool', type: 'python' as const, file: 'workers.py', args: ['good', 'bad'] };
       await fams.writeInventory({ applications: [shell, pool] });
       await fams.succeedDespite(['application.state'], 'launch');
-      await expect.poll(headline, POLL).toMatch(/^applications \w+ and \w+ have lost worker processes\./);
+      await expect.poll(headline, POLL).toMatch(/^applications \w+ and \w+ have lost workers\./);
       await fams.writeInventory({
         applications: [
           { ...shell, args: ['15'] },
@@ -103,10 +128,30 @@ describeGenerations(
       await expect.poll(() => faults.run(1, ['find', '/tmp/shell.pid', '-not', '-newermt', '70 seconds ago']), POLL).not.toBe('');
       await fams.healthy();
       await faults.run(1, ['sh', '-c', 'kill "$(cat /tmp/shell.pid)"']);
-      await expect.poll(headline, POLL).toMatch(/^application shell has lost a worker process\./);
+      await expect.poll(headline, POLL).toMatch(/^application shell has lost a worker\./);
       // A restart also brings back code that a clean-up has deleted.
       await faults.run(1, ['rm', '-r', `${BASE}/run/app-shell.current/code`]);
       await fams.succeed('restart', 'shell');
+      await fams.healthy();
+    });
+
+    it('a program whose daemon thread has died is reported until it is restarted', async () => {
+      writeBesideInventory(fams, 'poller.py', PYTHON_DAEMON);
+      writeBesideInventory(fams, 'Poller.java', JAVA_DAEMON);
+      const cwd = dirname(fams.inventory);
+      await execa('javac', ['--release', '17', 'Poller.java'], { cwd });
+      await execa('jar', ['cfe', 'poller.jar', 'Poller', 'Poller.class'], { cwd });
+      await fams.writeInventory({
+        applications: [
+          { name: 'java', type: 'java', file: 'poller.jar', memory: '64m' },
+          { name: 'python', type: 'python', file: 'poller.py' },
+        ],
+      });
+      await fams.succeed('launch', '--yes');
+      await faults.run(1, ['touch', '/tmp/blip']);
+      await expect.poll(headline, POLL).toMatch(/^applications java and python have lost workers\./);
+      await faults.run(1, ['rm', '/tmp/blip']);
+      await fams.succeed('restart', 'java', 'python');
       await fams.healthy();
     });
 

@@ -10,7 +10,7 @@ export function impactOfState({ status, value }: FindingOutcome): ImpactKind | n
   }
   if (value === 'overdue') return 'application-late';
   if (value === 'ended') return 'application-ended';
-  if (value === 'lost-worker') return 'application-lacks-worker';
+  if (value === 'lost-worker' || value === 'lost-thread') return 'application-lacks-worker';
   if (value === 'deleted-file') return 'application-loses-state';
   if (value === 'suspended' || value === 'idle') return 'application-stalled';
   if (value === 'elsewhere') return 'application-elsewhere';

@@ -22,7 +22,7 @@ import { ageByHostClockMs } from '../../streaming/index.js';
 import { formatSecondsOrMinutes } from '../../../model/queries/transactions.js';
 import { readProperties } from '../../../service-files/formats/properties-parser.js';
 import { formatList, pluralize } from '../../../util/text.js';
-import { deletedRecordsRemedy, failingBatchRemedy, holdRemedy, resetCommandOf } from '../model/remedies.js';
+import { damagedStateRemedy, deletedRecordsRemedy, failingBatchRemedy, holdRemedy, resetCommandOf } from '../model/remedies.js';
 import { parseApplicationState, textOnHost, type ApplicationState } from '../model/state.js';
 import { deployedApplicationsOf, stampOn, type DeployedApplication } from '../plan/deployed.js';
 import { lacksFormerState } from '../plan/lost-state.js';
@@ -31,6 +31,7 @@ import type { ResolvedCluster } from '../../../model/resolved.js';
 import { isCrashLooping, FAST_LOOP_SECONDS } from '../../../model/queries/crash-loops.js';
 import { observed, type Observed } from './observed.js';
 import { applicationProgress } from './progress.js';
+import { judgeWorkers } from './workers.js';
 import { judgeSchedule } from './schedule.js';
 import { hasInstances, hostsOf, mayFinish } from '../model/settings.js';
 
@@ -55,7 +56,7 @@ const applicationState = check({
     'Checks that each application of the inventory is running or has finished. It is critical if its host has lost it, or if it is in a crash loop ' +
     '(crashLoopRestarts restarts, and up for less than steadySeconds, or than twice its last run of up to ten minutes), has not reported its state for silentSeconds, or is held back ' +
     'because its checkpoint is missing or does not fit the cluster, or because it has filled the disk of a broker. With ready, it is critical if ' +
-    'the probe has failed for unreadySeconds. It warns if a program without Spark and without restart has exited with 0 after an exception or has ever run for a minute, if it has lacked one of the worker processes that it started with for lostWorkerSeconds, if a Java program has had only idle executors for idleSeconds, if a file of its state was deleted while it has it open, if an update is unfinished, or has failed, so that an earlier version runs, ' +
+    'the probe has failed for unreadySeconds. It warns if a program without Spark and without restart has exited with 0 after an exception or has ever run for a minute, if it has lacked one of the worker processes or daemon threads that it started with for lostWorkerSeconds, if a Java program has had only idle executors for idleSeconds, if a file of its state was deleted while it has it open, if an update is unfinished, or has failed, so that an earlier version runs, ' +
     'and if a rebuild, a restore or a failover has left the application to "fams-ops launch". On a standby, and before the first launch of a new ' +
     'cluster, the check is skipped. With every, a failed run is critical. A run that is overdueSeconds late is a warning, and critical ' +
     'after another interval.',
@@ -128,7 +129,10 @@ function judgeService(one: Observed, limits: typeof STATE_LIMITS): Finding | nul
     application.name,
     one.queries.filter(({ isUnused }) => !isUnused),
   );
-  const fix = deletedRecordsRemedy(application.name, cause) ?? (skip === null ? general : remedy`${general} ${skip}`);
+  const fix =
+    deletedRecordsRemedy(application.name, cause) ??
+    damagedStateRemedy(application.name, cause) ??
+    (skip === null ? general : remedy`${general} ${skip}`);
   if (state?.state === 'held') return null;
   const isBetweenRuns = service.state === 'starting' && service.restarts === 0 && service.failure === null;
   if (one.schedule !== null && (state !== null || isBetweenRuns)) return null;
@@ -197,16 +201,8 @@ function judgeProcess(one: Observed, limits: typeof STATE_LIMITS): Finding {
     const fix = remedy`Its content ends with the process, so first copy it back from /proc/PID/fd on ${host.host} if you need it, and run ${conditional(ops.restart(component, host.host))}. If it is no state, write it to the temporary directory, or set state: cache.`;
     return warn(target, 'deleted-file', `is writing to ${state.deletedFile}, which has been deleted`, fix);
   }
-  if (state.lostWorkers !== undefined && state.lostWorkers.ms >= limits.lostWorkerSeconds * 1000 && application.isMeantToEnd !== true) {
-    const message = `has been running without ${state.lostWorkers.count} of the processes that it started with for ${formatSecondsOrMinutes(state.lostWorkers.ms)}`;
-    const fix = remedy`${restartRemedy(component, host.host)} To have that done for you, make it exit when a worker does. If that process is meant to end, give the application restart: on-failure.`;
-    return warn(target, 'lost-worker', message, fix);
-  }
-  if (state.idleMs !== undefined && state.idleMs >= limits.idleSeconds * 1000) {
-    const message = `has had no task in its executors for ${formatSecondsOrMinutes(state.idleMs)}, as after an exception in one`;
-    const fix = remedy`An executor hides that exception, so catch and log it in the task, or call get() on its future. If the program has finished, shut the executor down. To start it again, run ${conditional(ops.restart(component, host.host))}.`;
-    return warn(target, 'idle', message, fix);
-  }
+  const partial = judgeWorkers(one, state, limits);
+  if (partial !== null) return partial;
   return knowsNoBroker(one)
     ? asDrift(
         warn(target, 'old-brokers', "is running, but has none of the brokers' addresses in the inventory", remedy`Run ${ops.launch}.`),

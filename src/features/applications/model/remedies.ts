@@ -103,3 +103,9 @@ export const deletedRecordsRemedy = (name: string, failure: string): Remedy | nu
   /failOnDataLoss|KAFKA_DATA_LOSS|Some data may have been lost/.test(failure)
     ? remedy`Records were deleted before the query read them. To go on without them and keep its state, run ${stopCommandOf(name)}, ${resumeCommandOf(name)} and ${conditional(ops.launch)}. If its topic was deleted, restore that instead; if an update has dropped a topic on purpose, set the option failOnDataLoss of its source to false. To start over, run ${resetCommandOf(name)}.`
     : null;
+
+/** The state is read from its files only at a start, so the newest backups may have the damaged file too. */
+export const damagedStateRemedy = (name: string, failure: string): Remedy | null =>
+  /CANNOT_LOAD_STATE_STORE/.test(failure)
+    ? remedy`A file of its state is missing or damaged. To go back to a checkpoint from before that, run ${stopCommandOf(name)}, ${conditional(changes('fams-ops restore DIR --applications', name, '--until', 'TIME'))} and ${conditional(ops.launch)}. To start over, run ${resetCommandOf(name)}.`
+    : null;

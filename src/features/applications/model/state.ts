@@ -69,6 +69,8 @@ const stateSchema = z.object({
   lastException: z.string().exactOptional(),
   /** How many of the processes that a plain program has started with are missing, and for how long; see Workers.java. */
   lostWorkers: z.object({ count: z.number(), ms: z.number() }).exactOptional(),
+  /** The type of the exception that has ended a daemon thread, and for how long that is missing; see LostThread.java. */
+  lostThread: z.object({ exception: z.string(), ms: z.number() }).exactOptional(),
   /** For how long a Java program has had only idle executors; see IdleWatch.java. */
   idleMs: z.number().exactOptional(),
   resources: resourcesSchema.exactOptional(),

@@ -30,6 +30,18 @@ if __name__ == "__main__":
     threading.Thread(target=later).start()
 `;
 
+const LOSES_THREAD = `
+import os, threading, time
+def poll(divisor): time.sleep(60 / divisor)
+lost = threading.Thread(target=poll, args=[0], daemon=True)
+lost.start()
+lost.join()
+print(open("fams-ops-lost-thread").read())
+threading.Thread(target=poll, args=[1], daemon=True).start()
+while os.path.exists("fams-ops-lost-thread"): time.sleep(0.05)
+print("replaced")
+`;
+
 const WAITING = {
   sleep: 'import time\ntry:\n print("ready")\n while True: time.sleep(0.1)\nfinally: print("closed")',
   asyncio:
@@ -85,6 +97,11 @@ describe('driver.py', { timeout: 60_000 }, () => {
     const project = new Project({ 'a.py': `import sys, threading\nt = threading.Thread(target=${target})\nt.start()\nt.join()\nprint(1)` });
     expect(await python(project, DRIVER, project.path('a.py'))).toMatchObject({ stdout: '1', exitCode: 0 });
     expect(existsSync(project.path('traceback'))).toBe(false);
+  });
+
+  it('reports a daemon thread that has failed until another takes its place', async () => {
+    const project = new Project({ 'a.py': LOSES_THREAD });
+    expect(await python(project, DRIVER, project.path('a.py'))).toMatchObject({ stdout: 'ZeroDivisionError\nreplaced', exitCode: 0 });
   });
 
   it.each(Object.entries(WAITING))('lets a program with %s clean up after SIGTERM', async (_name, code) => {

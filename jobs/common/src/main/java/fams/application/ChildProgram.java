@@ -208,6 +208,7 @@ final class ChildProgram implements Workload {
     state.raw("lostWorkers", lostWorkers);
     long idleSince = scratch.resolve(IdleWatch.FILE).toFile().lastModified();
     if (idleSince > 0 && isRunning()) state.put("idleMs", System.currentTimeMillis() - idleSince);
+    if (isRunning()) state.raw("lostThread", lostThread());
     if (process != null && !isRunning()) state.put("lastException", tail.finalException());
     String problem = probe == null || !isRunning() ? null : readiness.problem();
     if (problem != null) {
@@ -222,6 +223,12 @@ final class ChildProgram implements Workload {
     } catch (IOException e) {
       // The process has just ended.
     }
+  }
+
+  /** Null if none is lost. */
+  private String lostThread() {
+    long since = scratch.resolve(LostThread.FILE).toFile().lastModified();
+    return since == 0 ? null : new Json().put("exception", Processes.read(scratch, LostThread.FILE)).put("ms", System.currentTimeMillis() - since).toString();
   }
 
   @Override

@@ -43,7 +43,7 @@ final class IdleWatch {
   }
 
   /** Thread.getAllStackTraces would pause a busy program, which shows that it works by the state of any one thread. */
-  private static List<Thread> allThreads() {
+  static List<Thread> allThreads() {
     ThreadGroup root = Thread.currentThread().getThreadGroup();
     while (root.getParent() != null) root = root.getParent();
     Thread[] threads = new Thread[2 * root.activeCount()];

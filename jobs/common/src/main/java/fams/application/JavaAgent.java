@@ -17,13 +17,15 @@ public final class JavaAgent {
   private JavaAgent() {}
 
   public static void premain(String arguments) {
+    File scratch = new File(System.getenv("FAMS_OPS_TRACEBACK")).getParentFile();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> IS_ENDING.set(true), "fams-ops-exit"));
     Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
       System.err.print("Exception in thread \"" + thread.getName() + "\" ");
       failure.printStackTrace();
-      if (!thread.isDaemon()) fail(rootCauseOf(failure).toString(), failure);
+      if (thread.isDaemon()) LostThread.report(new File(scratch, LostThread.FILE), failure, LostThread.START_TICKS);
+      else fail(rootCauseOf(failure).toString(), failure);
     });
-    IdleWatch.start(new File(new File(System.getenv("FAMS_OPS_TRACEBACK")).getParentFile(), IdleWatch.FILE));
+    IdleWatch.start(new File(scratch, IdleWatch.FILE));
     StreamsWatch.start(STREAMS_GRACE_MS, () -> fail("its Kafka Streams client has shut down, usually after an exception in a stream thread", null));
   }
 

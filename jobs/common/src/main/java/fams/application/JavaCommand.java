@@ -77,7 +77,7 @@ final class JavaCommand {
     manifest.getMainAttributes().putValue("Premain-Class", JavaAgent.class.getName());
     manifest.getMainAttributes().putValue("Class-Path", classPath.stream().map(path -> path.toUri().toASCIIString()).collect(Collectors.joining(" ")));
     try (JarOutputStream output = new JarOutputStream(Files.newOutputStream(file), manifest)) {
-      for (Class<?> type : Arrays.asList(JavaAgent.class, IdleWatch.class, StreamsWatch.class)) {
+      for (Class<?> type : Arrays.asList(JavaAgent.class, IdleWatch.class, LostThread.class, StreamsWatch.class)) {
         output.putNextEntry(new JarEntry(type.getName().replace('.', '/') + ".class"));
         try (InputStream input = type.getResourceAsStream(type.getSimpleName() + ".class")) {
           byte[] buffer = new byte[1 << 13];

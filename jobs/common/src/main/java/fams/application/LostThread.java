@@ -1,0 +1,58 @@
+package fams.application;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Paths;
+import java.util.Arrays;
+
+/**
+ * Reports a daemon thread that a program has started with, and that an exception has ended. A thread that starts later is taken for a
+ * task. templates/applications/driver.py does the same for Python.
+ */
+final class LostThread {
+  /** Exists beside FAMS_OPS_TRACEBACK until a thread with a like name runs. It has the exception's type, because a message could have a secret. */
+  static final String FILE = "fams-ops-lost-thread";
+  /** One minute. */
+  static final long START_TICKS = 6000;
+  private static final long POLL_MS = 1000;
+
+  private LostThread() {}
+
+  /** Call it in the thread that ends. */
+  static void report(File marker, Throwable failure, long startTicks) {
+    Thread lost = Thread.currentThread();
+    // A pool replaces its threads, and a virtual thread is a task.
+    boolean isPooled = Arrays.stream(failure.getStackTrace()).anyMatch(frame -> frame.toString().matches(".*\\.(ThreadPoolExecutor\\.runWorker|ForkJoinWorkerThread\\.run)\\(.*"));
+    try {
+      if (isPooled || lost.getClass().getName().contains("Virtual") || startTicksOf("thread-self") - startTicksOf("self") >= startTicks) return;
+      Files.write(marker.toPath(), failure.getClass().getName().getBytes(StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      return;
+    }
+    long complete = countLike(lost);
+    Thread watch = new Thread(() -> awaitReplacement(lost, complete, marker), "fams-ops-lost-thread");
+    watch.setDaemon(true);
+    watch.start();
+  }
+
+  private static void awaitReplacement(Thread lost, long complete, File marker) {
+    try {
+      for (lost.join(); countLike(lost) < complete; ) Thread.sleep(POLL_MS);
+      marker.delete();
+    } catch (InterruptedException e) {
+      // This thread is never interrupted.
+    }
+  }
+
+  private static long countLike(Thread lost) {
+    String kind = lost.getName().replaceAll("\\d+", "");
+    return IdleWatch.allThreads().stream().filter(thread -> thread.getName().replaceAll("\\d+", "").equals(kind)).count();
+  }
+
+  private static long startTicksOf(String process) throws IOException {
+    String stat = new String(Files.readAllBytes(Paths.get("/proc", process, "stat")), StandardCharsets.ISO_8859_1);
+    return Long.parseLong(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[19]);
+  }
+}
