@@ -83,8 +83,8 @@ export const externalClusterFlags = (purpose: string) => ({
   }),
 });
 
-/** Variant of --allow for the commands whose only risk is a backup with lost files. */
-export const allowLostFilesFlag = (summary: string) =>
+/** Variant of --allow for the commands whose only risk is data-loss. */
+export const allowDataLossFlag = (summary: string) =>
   Flags.string({ multiple: true, multipleNonGreedy: true, options: ['data-loss'], helpValue: 'data-loss', summary });
 
 /** oclif has no optional flag values, so this turns `--watch` into `--watch=10`, unless the next argument matches `isValue`. */

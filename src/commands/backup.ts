@@ -1,6 +1,6 @@
 import { Args, Flags } from '@oclif/core';
 import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
-import { allowLostFilesFlag, commaSeparated, excludedTopicsFlag, externalClusterFlags, topicPatternsFlag } from '../cli/flags.js';
+import { allowDataLossFlag, commaSeparated, excludedTopicsFlag, externalClusterFlags, topicPatternsFlag } from '../cli/flags.js';
 import type { BackupOptions } from '../features/backup/flows/backup.js';
 import type { BackupResult } from '../features/backup/flows/backup/summary.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
@@ -41,7 +41,7 @@ export default class Backup extends BaseCommand<typeof Backup, BackupResult> {
       helpValue: 'DURATION',
       summary: 'First verify all checksums if that was last done this long ago, such as 7d, and fetch damaged files again.',
     }),
-    allow: allowLostFilesFlag('Accept the loss of files that cannot be fetched again.'),
+    allow: allowDataLossFlag('Accept the loss of files that cannot be fetched again.'),
     ...externalClusterFlags('Read this cluster instead of the one in the inventory'),
     'metrics-file': Flags.string({ helpValue: 'FILE', summary: 'After a complete backup, write its time to this file for Prometheus.' }),
   };

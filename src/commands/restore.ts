@@ -1,6 +1,6 @@
 import { Args, Flags } from '@oclif/core';
 import { BaseCommand, example, type CommandInput } from '../cli/base-command.js';
-import { allowLostFilesFlag, commaSeparated, excludedTopicsFlag, topicPatternsFlag } from '../cli/flags.js';
+import { allowDataLossFlag, commaSeparated, excludedTopicsFlag, topicPatternsFlag } from '../cli/flags.js';
 import type { RestoreOptions, RestoreResult } from '../features/backup/flows/restore.js';
 import type { FlowOptions, Outcome } from '../run/options.js';
 import { restorePlanLines, restoreResultLines } from '../features/backup/views/restore.js';
@@ -32,7 +32,7 @@ export default class Restore extends BaseCommand<typeof Restore, RestoreResult> 
       summary: 'Restore only the records, and leave retention and compaction off. For each round of a migration but the last.',
     }),
     acls: Flags.boolean({ summary: 'Also restore the ACLs and quotas that the inventory does not manage.' }),
-    allow: allowLostFilesFlag('Restore the remaining records if files of the backup are missing.'),
+    allow: allowDataLossFlag("Go on if files of the backup are missing, or a program's state would not fit the restored records."),
     plan: Flags.boolean({ summary: 'Show the plan without applying it.' }),
   };
 

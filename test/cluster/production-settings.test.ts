@@ -223,6 +223,7 @@ describeCluster('production settings', options, ({ bed, fams, faults, kcat }) =>
     );
     const changelog = (await kcat.metadata()).topics.find(({ topic }) => topic.endsWith('-changelog'))?.topic ?? '';
     expect((await fams.fail(5, 'RISK_REFUSED', 'topics', 'delete', changelog, '--confirm', changelog)).what).toContain('keeps its state');
+    await fams.fail(5, 'RISK_REFUSED', 'topics', 'purge', repartition, '--confirm', repartition);
     app.kill('SIGKILL');
     expect((await fams.succeed('plan')).result.notes).toEqual([]);
   });

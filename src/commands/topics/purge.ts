@@ -3,6 +3,7 @@ import * as Flags from '@oclif/core/flags';
 import type { FlowOptions, Outcome } from '../../run/options.js';
 import type { TopicPurgeResult } from '../../flows/topics/purge.js';
 import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
+import { allowDataLossFlag } from '../../cli/flags.js';
 import { sumOf } from '../../util/collections.js';
 import { pluralize } from '../../util/text.js';
 
@@ -21,13 +22,14 @@ export default class TopicsPurge extends BaseCommand<typeof TopicsPurge, TopicPu
       summary: 'Stop at the first record of each partition that is not older than this: 30d, 09:00 or 2026-12-20T09:00.',
     }),
     confirm: Flags.string({ helpValue: 'NAME', summary: 'Confirm with the topic name instead of being prompted for it.' }),
+    allow: allowDataLossFlag("Purge a stream processor's changelog although its group exists."),
   };
 
   protected override async act({ flags, args }: CommandInput<typeof TopicsPurge>, flow: FlowOptions): Promise<Outcome<TopicPurgeResult>> {
     const { purgeTopic } = await import('../../flows/topics/purge.js');
     const { parseSinceFlag } = await import('../../flows/history.js');
     const before = flags.before === undefined ? null : Math.max(0, parseSinceFlag(flags.before, Date.now()));
-    return purgeTopic({ ...flow, topic: args.topic, before, confirm: flags.confirm ?? null });
+    return purgeTopic({ ...flow, topic: args.topic, before, confirm: flags.confirm ?? null, allowDataLoss: flags.allow !== undefined });
   }
 
   protected override show({ topic, deleted, heldBack, notes }: TopicPurgeResult): string {

@@ -42,7 +42,7 @@ export function deleteGroup(options: GroupDeleteOptions): Promise<Outcome<GroupD
 }
 
 export async function runGroupDelete(
-  { group, admin, now, reload, change }: GroupChangeContext,
+  { group, admin, stateNotes, now, reload, change }: GroupChangeContext,
   options: GroupDeleteOptions,
 ): Promise<GroupDeleteResult> {
   const { topic } = options;
@@ -57,6 +57,7 @@ export async function runGroupDelete(
       ? 'It has no committed offsets.'
       : `This deletes its offsets for ${pluralize(offsets.length, 'partition')} of ${formatList(topics)}.`;
   const scope = topic === null ? '' : ` for topic ${topic}`;
+  for (const text of stateNotes) options.sink({ kind: 'note', text });
   await requireConfirmation(options, 'groups delete', `Delete consumer group ${escapeInvisibleChars(name)}${scope}? ${impact}`);
   const what = topic === null ? 'deleted' : `offsets in ${topic} deleted`;
   await change([{ of: `group ${escapeInvisibleChars(name)}`, what, hosts: [] }], async () => {

@@ -3,12 +3,15 @@
 import { AppError } from '../../errors/app-error.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
 import type { Cluster } from '../../model/cluster.js';
+import { isDeployed } from '../../model/deployments.js';
 import { featureResourcesOf } from '../../model/feature-resources.js';
 import type { KafkaAdmin } from '../../model/kafka-admin.js';
 import type { ReadResult, TopicState } from '../../model/observed.js';
 import { partitionName, type PartitionId } from '../../model/plan/replicas.js';
+import { HOT_LIST_JOB } from '../../model/queries/jobs.js';
 import { retentionOf } from '../../model/queries/topic-settings.js';
 import { isStaging } from '../../model/queries/topics.js';
+import type { ResolvedCluster } from '../../model/resolved.js';
 import type { TransactionAdmin } from '../../model/transactions.js';
 import type { DeletedOffsets } from '../../plan/disks/cuts.js';
 import { confirmTopicName } from '../../run/confirm.js';
@@ -22,6 +25,7 @@ import { formatLocalTime } from '../../util/local-time.js';
 import { formatList, pluralize } from '../../util/text.js';
 import { findTopicConsumerGroups } from './consumers.js';
 import { consumersText, findTopicDeletionBlocker } from './delete.js';
+import { requireNoStateOwner } from './state-owner.js';
 
 export interface TopicPurgeOptions extends FlowOptions {
   readonly topic: string;
@@ -29,6 +33,7 @@ export interface TopicPurgeOptions extends FlowOptions {
   readonly before: number | null;
   /** Topic name given with `--confirm`; null to prompt for it. */
   readonly confirm: string | null;
+  readonly allowDataLoss: boolean;
 }
 
 export interface TopicPurgeResult {
@@ -67,6 +72,7 @@ async function runPurge(run: Run, options: TopicPurgeOptions): Promise<Outcome<T
       todo: [`Lower the retention.ms of ${topic} in the inventory and run "fams-ops provision", or run "fams-ops topics delete ${topic}".`],
     });
   requirePurgeable(state, run.cluster);
+  if (!options.allowDataLoss) await requireNoStateOwner(topic, observed.resolved, admin);
   const readTopicId = async (): Promise<string | undefined> => (await admin.log.ids()).topics.get(topic);
   const [topicId, clockOffsetMs] = [await readTopicId(), medianHostTime(observed.facts) - Date.now()];
   const until = new Date(before ?? Date.now()).toISOString();
@@ -89,6 +95,7 @@ async function runPurge(run: Run, options: TopicPurgeOptions): Promise<Outcome<T
     const impact = [
       `${topic} has ${records}${scope} in ${pluralize(deleted.length, 'partition')}.`,
       ...(readers === null ? [] : [consumersText(readers)]),
+      ...calculatorNotes(topic, observed.resolved),
       ...(readers ?? []).flatMap(({ group, unread = 0 }) => (unread > 0 ? `The group ${group} has not read up to ${unread} of them.` : [])),
     ];
     await confirmTopicName({ command: 'topics purge', name: topic, lost: `${records} of ${topic}`, impact }, options);
@@ -100,6 +107,12 @@ async function runPurge(run: Run, options: TopicPurgeOptions): Promise<Outcome<T
   }
   return { cluster: run.cluster.name, ok: heldBack === 0, exitCode: heldBack === 0 ? 0 : 3, result: { topic, deleted, heldBack, notes } };
 }
+
+/** The calculator keeps its offsets in its snapshot, so it is no consumer group. */
+const calculatorNotes = (topic: string, { cluster, deploymentRecord }: ResolvedCluster): readonly string[] =>
+  topic === cluster.streaming.calculator.topic && isDeployed(deploymentRecord, HOT_LIST_JOB)
+    ? ['The calculator consumes it. If it has not read them all, it stops until you run "fams-ops hot reset --recount".']
+    : [];
 
 const refusal = (topic: string, why: string, todo: string): AppError =>
   new AppError('DATA_REFUSED', `Cannot purge topic ${topic}: ${why}. Nothing was changed.`, { todo: [todo] });

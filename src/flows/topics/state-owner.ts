@@ -7,7 +7,7 @@ import { isStateTopicName, ownersOf } from '../../model/queries/state-topics.js'
 import type { ResolvedCluster } from '../../model/resolved.js';
 
 const refusal = (topic: string, why: string, todo: string): AppError =>
-  new AppError('RISK_REFUSED', `Cannot delete topic ${topic}: ${why} (risk: data-loss). Nothing was changed.`, {
+  new AppError('RISK_REFUSED', `Cannot delete the records of ${topic}: ${why} (risk: data-loss). Nothing was changed.`, {
     todo: [todo, 'If you are about to restore the topic, or it has no such state, add --allow data-loss.'],
   });
 
@@ -24,7 +24,7 @@ export async function requireNoStateOwner(
     throw refusal(
       topic,
       `the group ${owner.name} keeps its state in it, and would go on from its offsets without that state`,
-      `To start over, stop that application, run "fams-ops groups delete ${owner.name}", then try again.`,
+      `To start over, stop that application, run "fams-ops groups delete ${owner.name}", then delete all the topics that it names.`,
     );
   if (missing.length > 0)
     throw refusal(topic, 'it may have the state of a group that could not be read', 'Run "fams-ops verify" to find the cause.');
