@@ -120,6 +120,22 @@ describeCluster('the files of a plain program', options, ({ bed }) => {
     await expectExactTotal(east);
   });
 
+  it('do not stay while a restore of their input sets the offsets back', async () => {
+    const dir = join(bed.home, 'with-lag');
+    await east.fams.succeed('stop', 'counter');
+    await send(east);
+    await east.fams.succeed('backup', dir);
+    await launch(east);
+    await expect.poll(async () => (await east.kcat(['-C', '-t', 'orders-totals', '-e', '-q'])).at(-1), POLL).toBe(`${count} ${count}`);
+    await east.fams.succeed('stop', 'counter');
+    await east.fams.succeed('topics', 'delete', 'orders', '--confirm', 'orders');
+    const restore = ['restore', dir, '--topics', 'orders', '--yes'] as const;
+    expect((await east.fams.fail(5, 'RISK_REFUSED', ...restore)).todo.join()).toContain('add --applications counter');
+    await east.fams.succeed(...restore, '--applications', 'counter');
+    await launch(east);
+    await expectExactTotal(east);
+  });
+
   it('are rebuilt with the cluster', async () => {
     await east.fams.succeed('stop', 'counter');
     await send(east);

@@ -87,6 +87,7 @@ export class StateHost {
       named: ['totals'],
       until: null,
       isWholeBackup: false,
+      allowDataLoss: false,
       topics: [],
       topicIds: IDS.topics,
       logOf: () => Promise.resolve(null),

@@ -55,7 +55,7 @@ export async function planCheckpointRestores(
     else if (context.topics.length > 0 || context.isWholeBackup)
       plans.push(
         await plan(planUnnamed).catch((error: unknown) => {
-          if (!(error instanceof AppError) || error.code === 'INTERRUPTED') throw error;
+          if (!(error instanceof AppError) || error.code === 'INTERRUPTED' || error.code === 'RISK_REFUSED') throw error;
           return unchanged(
             name,
             `Its checkpoint cannot be read: ${error.message}`,

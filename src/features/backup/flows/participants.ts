@@ -134,6 +134,7 @@ export interface CheckpointRestoreContext extends Pick<RestoreScope, 'until'> {
   /** The hosts of --limit, whose instances alone are restored. */
   readonly limit?: readonly string[] | undefined;
   readonly isWholeBackup: boolean;
+  readonly allowDataLoss: boolean;
   /** Those that this run restores under their own name. */
   readonly topics: readonly string[];
   /** Before this run. */

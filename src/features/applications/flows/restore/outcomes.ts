@@ -1,6 +1,7 @@
 // What a restore says of an application, whether its state is that of queries or of a plain program.
 import type { ApplicationRestore, CheckpointRestoreContext } from '../../../backup/flows/participants.js';
 import { AppError } from '../../../../errors/app-error.js';
+import { formatList } from '../../../../util/text.js';
 import { startOverHint } from '../../model/consequences.js';
 
 export const unchanged = (name: string, ...warnings: readonly string[]): ApplicationRestore => ({
@@ -31,3 +32,18 @@ export const runningError = (name: string, host?: string): AppError =>
       ...(host === undefined ? [] : ['To restore only an instance that is stopped or held, name its host with --limit.']),
     ],
   });
+
+/** The restore of a topic sets the offsets back, so a program that keeps its files would count the records since the backup twice. */
+export const newerFilesError = (name: string, inputs: readonly string[], { isWholeBackup }: CheckpointRestoreContext): AppError =>
+  new AppError(
+    'RISK_REFUSED',
+    `The files of application ${name} do not fit the offsets that it would get in ${formatList(inputs)}, so it could count records twice. Nothing was changed.`,
+    {
+      todo: [
+        isWholeBackup
+          ? `To go back to its saved state, run "fams-ops stop ${name}", add --allow data-loss, and afterwards restore again with --applications ${name}.`
+          : `To go back to its saved state too, run "fams-ops stop ${name}" and add --applications ${name}.`,
+        'To keep its files, as for a program that recognizes repeated records, add --allow data-loss.',
+      ],
+    },
+  );

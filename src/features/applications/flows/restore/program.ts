@@ -1,12 +1,13 @@
 // Restores the state of a plain program. Files that have survived stay; lost ones, or those of a named program, come from the backup.
-// Invariant: its groups continue at the offsets that they had when its files were saved, or the plan says why not.
+// Invariant: its groups continue at the offsets that they had when its files were saved, unless the user accepts that they do not.
+// Where the backup lacks its files, the plan says so.
 import type { ApplicationRestore, CheckpointRestoreContext } from '../../../backup/flows/participants.js';
 import { filesOf, type SavedCheckpoint } from '../../../backup/live/checkpoint-files.js';
 import { matchesAnyPattern } from '../../../../model/queries/topic-patterns.js';
 import { formatList } from '../../../../util/text.js';
 import { classifyFiles, programDescriptionSchema, type PlainProgram, type ProgramDescription } from '../../model/program-state.js';
 import type { RestoredInstance } from './instances.js';
-import { noSavedStateError, runningError, unchanged } from './outcomes.js';
+import { newerFilesError, noSavedStateError, runningError, unchanged } from './outcomes.js';
 import { commitGroupPositions, describeGroupPositions, translateProgramGroups, type GroupPosition } from './program-offsets.js';
 import { chooseSaved } from './saved.js';
 import type { Translation } from './translate.js';
@@ -60,6 +61,7 @@ export async function planProgramRestore(
     return context.isWholeBackup && hasSurvived
       ? unchanged(name, `It keeps its files on ${current.host}, so its state in the backup is not restored. ${goBack}`)
       : unchanged(name);
+  if (hasSurvived && readsSelected && !context.allowDataLoss) throw newerFilesError(name, inputs, context);
   if (hasSurvived)
     return unchanged(
       name,

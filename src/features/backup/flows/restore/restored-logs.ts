@@ -28,6 +28,7 @@ export function checkpointRestoreContextOf(
     limit: request.limit,
     until: request.until,
     isWholeBackup: request.applications.length + request.topics.length === 0 && request.copy === null && request.as === null,
+    allowDataLoss: request.allowDataLoss,
     topics: [...logs.keys()],
     topicIds: target.ids.topics,
     logOf: async (topic) => logs.get(topic) ?? earlierRestoreOf(topic, backup.backupOf(topic), target).catch(orIfDamaged(null)),
