@@ -39,6 +39,7 @@ export type WorkloadImpactKind =
   | 'standby-incomplete'
   | 'records-lost'
   | 'topic-recreated'
+  | 'application-lacks-state'
   | 'application-lacks-worker'
   | 'application-unreachable'
   | 'application-reduced'

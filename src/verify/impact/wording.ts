@@ -106,6 +106,7 @@ export const WORKLOAD_WORDINGS: Readonly<Record<WorkloadImpactKind, Wording>> = 
   'standby-incomplete': urgent((targets) => `the standby is not kept up to date${inTopics(targets)}`),
   'records-lost': minor(() => 'committed records were lost earlier'),
   'topic-recreated': minor((targets) => `the earlier records of ${topics(targets)} were deleted`),
+  'application-lacks-state': minor(applications('no longer uses a part of its state', 'no longer use a part of their state')),
   'application-lacks-worker': minor(applications('has lost a worker', 'have lost workers')),
   'application-unreachable': minor(applications('cannot be reached from other hosts', 'cannot be reached from other hosts')),
   'application-reduced': minor((targets) =>

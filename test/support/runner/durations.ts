@@ -38,6 +38,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/applications-recovery': 900,
   'cluster/applications-shared': 700,
   'cluster/applications-state': 600,
+  'cluster/applications-streams': 200,
   'cluster/applications-table-formats': 700,
   'cluster/applications-zookeeper': 200,
   'cluster/backup': 520,

@@ -43,7 +43,7 @@ const NO_HOSTS: LiveCluster = {
   signal: new AbortController().signal,
 };
 /** The fixtures have no logs of applications. */
-const CHECKS = allChecks.filter(({ id }) => !['application.access', 'application.reach'].includes(id));
+const CHECKS = allChecks.filter(({ id }) => !['application.access', 'application.reach', 'application.stores'].includes(id));
 
 function clusterOf(keys: object, brokers = 3): Cluster {
   const hosts = Array.from({ length: brokers }, (_, i) => ({ address: `n${i + 1}`, roles: i < 3 ? ['zookeeper', 'kafka'] : ['kafka'] }));

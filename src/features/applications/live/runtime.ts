@@ -11,6 +11,7 @@ import {
 import { placedInstancesOf } from '../../../model/queries/instances.js';
 import type { PlacedInstance, ResolvedCluster } from '../../../model/resolved.js';
 import { findApplication } from '../model/settings.js';
+import { applicationStores } from '../checks/stores.js';
 import { applicationAccess } from '../checks/access.js';
 import { applicationReach } from '../checks/reach.js';
 import { applicationChecks } from '../checks/running.js';
@@ -41,7 +42,7 @@ export const applicationRuntimeOf = (component: ApplicationComponent): Component
     ),
   stopRisks: applicationStopRisks,
   lastToStop: () => Promise.resolve(null),
-  checks: [...applicationChecks, applicationAccess, applicationReach, applicationSecrets],
+  checks: [...applicationChecks, applicationAccess, applicationReach, applicationSecrets, applicationStores],
 });
 
 export const anyApplicationRuntime = applicationRuntimeOf(ANY_APPLICATION);

@@ -71,6 +71,8 @@ const stateSchema = z.object({
   lostWorkers: z.object({ count: z.number(), ms: z.number() }).exactOptional(),
   /** The type of the exception that has ended a daemon thread, and for how long that is missing; see LostThread.java. */
   lostThread: z.object({ exception: z.string(), ms: z.number() }).exactOptional(),
+  /** The application.id and the stores of each Kafka Streams client; see StreamsWatch.java. */
+  streams: z.array(z.object({ id: z.string(), stores: z.array(z.string()) })).exactOptional(),
   /** For how long a Java program has had only idle executors; see IdleWatch.java. */
   idleMs: z.number().exactOptional(),
   resources: resourcesSchema.exactOptional(),

@@ -208,7 +208,8 @@ final class ChildProgram implements Workload {
     state.raw("lostWorkers", lostWorkers);
     long idleSince = scratch.resolve(IdleWatch.FILE).toFile().lastModified();
     if (idleSince > 0 && isRunning()) state.put("idleMs", System.currentTimeMillis() - idleSince);
-    if (isRunning()) state.raw("lostThread", lostThread());
+    String streams = Processes.read(scratch, StreamsWatch.FILE);
+    if (isRunning()) state.raw("lostThread", lostThread()).raw("streams", streams.isEmpty() ? null : streams);
     if (process != null && !isRunning()) state.put("lastException", tail.finalException());
     String problem = probe == null || !isRunning() ? null : readiness.problem();
     if (problem != null) {

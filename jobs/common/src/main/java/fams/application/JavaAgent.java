@@ -26,7 +26,7 @@ public final class JavaAgent {
       else fail(rootCauseOf(failure).toString(), failure);
     });
     IdleWatch.start(new File(scratch, IdleWatch.FILE));
-    StreamsWatch.start(STREAMS_GRACE_MS, () -> fail("its Kafka Streams client has shut down, usually after an exception in a stream thread", null));
+    StreamsWatch.start(new File(scratch, StreamsWatch.FILE), STREAMS_GRACE_MS, () -> fail("its Kafka Streams client has shut down, usually after an exception in a stream thread", null));
   }
 
   static Throwable rootCauseOf(Throwable failure) {
