@@ -57,7 +57,7 @@ describeCluster('a Kafka Streams application', options, ({ bed, fams, kcat }) =>
 
   beforeAll(async () => {
     const [cwd, libs] = [dirname(fams.inventory), await softwareJars(KAFKA_4_SOFTWARE)];
-    const { stdout } = await execa('find', [libs, '-name', 'jackson-*.jar']);
+    const { stdout } = await execa('find', [libs, '-regextype', 'egrep', '-regex', '.*/(jackson|kafka-clients|slf4j-api)-[^/]*']);
     const sources = [await streamsJar(bed.dir), ...stdout.split('\n')];
     jars = sources.map((_, i) => `lib-${i}.jar`);
     await Promise.all(sources.map((source, i) => copyFile(source, join(cwd, `lib-${i}.jar`))));
