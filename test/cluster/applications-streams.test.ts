@@ -82,7 +82,7 @@ describeCluster('a Kafka Streams application', options, ({ bed, fams, kcat }) =>
   it('keeps its changelogs until its group is deleted, and then counts each record once', async () => {
     await fams.succeed('stop', 'counter');
     const changelogs = (await kcat.metadata()).topics.map(({ topic }) => topic).filter((topic) => topic.endsWith('-changelog'));
-    const windowed = changelogs.find((topic) => topic.includes('JOIN')) ?? '';
+    const windowed = changelogs.find((topic) => topic.includes('OUTERTHIS')) ?? '';
     await fams.fail(5, 'RISK_REFUSED', 'topics', 'purge', windowed, '--confirm', windowed);
     await fams.fail(5, 'RISK_REFUSED', 'topics', 'delete', 'counter-totals-changelog', '--confirm', 'counter-totals-changelog');
     await expect.poll(async () => (await fams.run('groups', 'delete', 'counter', '--yes')).code, POLL).toBe(0);

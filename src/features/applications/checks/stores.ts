@@ -35,7 +35,7 @@ export const unusedChangelogsOf = (
 async function readStreamsClients(context: EvidenceReadContext): Promise<ReadonlyMap<string, StreamsClients>> {
   const reads = context.each(facts);
   const entries = context.resolved.placed.map(async ({ instance: { host, component }, layout: { stateFile } }) => {
-    const read = stateFile === undefined ? undefined : await reads.get(host.name);
+    const read = stateFile === null ? undefined : await reads.get(host.name);
     const own = read?.ok === true && read.value.services[component]?.state === 'running' ? read.value : undefined;
     const clients = parseApplicationState(textOnHost(own, stateFile ?? '') ?? '')?.streams;
     return clients === undefined ? [] : [[`${host.name}/${component}`, clients] as const];

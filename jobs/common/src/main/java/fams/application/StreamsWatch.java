@@ -83,6 +83,8 @@ final class StreamsWatch {
     try {
       StringJoiner all = new StringJoiner(",", "[", "]");
       for (ObjectName client : clients) {
+        // Kafka 4 has further MBeans of this type, with more keys and other attributes.
+        if (client.getKeyPropertyList().size() > 2) continue;
         Object id = server.getAttribute(client, "application-id");
         all.add("{\"id\":" + quoted(String.valueOf(id)) + ",\"stores\":" + storesIn(String.valueOf(server.getAttribute(client, "topology-description"))) + "}");
       }
