@@ -70,6 +70,13 @@ public class FileElsewhereTest {
   }
 
   @Test
+  public void ignoresTheCheckpointOfAnotherApplication() throws IOException {
+    Path checkpoint = folder.getRoot().toPath().resolve("srv/checkpoints/shop/totals");
+    write(checkpoint.resolve(Checkpoint.RECORD), "format=1");
+    assertNull(foundAfter(checkpoint.resolve("state.json"), "{}"));
+  }
+
+  @Test
   public void looksInTheSharedDirectories() throws IOException {
     assertFound(folder.getRoot().toPath().resolve("srv/shop/state.json"), "{}");
   }
