@@ -24,6 +24,7 @@ THREAD_FAILED = threading.Event()
 CLEANUP_SECONDS = 10
 PARENT_POLL_SECONDS = 0.2
 START_TICKS = 6000
+LASTING_TICKS = 3000
 EXCEPTION_LINE = re.compile(r"^(?:Caused by: |: )?((?:\w+\.)*\w*(?:Error|Exception)\b.*)$", re.MULTILINE)
 JVM_FRAME = re.compile(r"^\s+(?:at |\.\.\. \d+ more).*\n?", re.MULTILINE)
 
@@ -92,7 +93,8 @@ def report_lost_thread(lost: threading.Thread, error_type: type) -> None:
         with contextlib.suppress(OSError):
             os.remove(marker)
 
-    if TRACEBACK_FILE != os.devnull and start_ticks_of("thread-self") - start_ticks_of("self") < START_TICKS:
+    began, now = start_ticks_of("thread-self"), 100 * time.clock_gettime(time.CLOCK_BOOTTIME)
+    if TRACEBACK_FILE != os.devnull and began - start_ticks_of("self") < START_TICKS and now - began >= LASTING_TICKS:
         with open(marker, "w", encoding="utf-8") as file:
             file.write(error_type.__name__)
         threading.Thread(target=await_replacement, args=[count_like()], name="fams-ops-lost-thread", daemon=True).start()

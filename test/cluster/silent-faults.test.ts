@@ -148,6 +148,9 @@ describeGenerations(
         ],
       });
       await fams.succeed('launch', '--yes');
+      // A thread that ends sooner is a task.
+      await faults.run(1, ['touch', '/tmp/launched']);
+      await expect.poll(() => faults.run(1, ['find', '/tmp/launched', '-not', '-newermt', '31 seconds ago']), POLL).not.toBe('');
       await faults.run(1, ['touch', '/tmp/blip']);
       await expect.poll(headline, POLL).toMatch(/^applications java and python have lost workers\./);
       await faults.run(1, ['rm', '/tmp/blip']);

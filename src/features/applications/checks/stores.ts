@@ -75,7 +75,7 @@ export const applicationStores = check({
           const [first] = topics;
           if (first === undefined) return ok(target, 0, 'has a store for each of its changelogs');
           const remove = conditional(destroys('fams-ops topics delete', first, '--allow', 'data-loss'));
-          const fix = remedy`If it needs that state, give the store its earlier name with Materialized.as, and run ${conditional(ops.launch)}; the store lacks what was processed meanwhile. Otherwise run ${remove}.`;
+          const fix = remedy`If it needs that state, give the store its earlier name with Materialized.as, and run ${conditional(ops.launch)}; the store lacks what was processed meanwhile. Otherwise run ${remove}${topics.length > 1 ? ', and likewise for the others' : ''}.`;
           return warn(target, topics.length, `no store uses the state in ${formatList(topics)} any more`, fix);
         }),
 });

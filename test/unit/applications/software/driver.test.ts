@@ -32,6 +32,7 @@ if __name__ == "__main__":
 
 const LOSES_THREAD = `
 import os, threading, time
+threading.excepthook.__globals__["LASTING_TICKS"] = 0
 def poll(divisor): time.sleep(60 / divisor)
 lost = threading.Thread(target=poll, args=[0], daemon=True)
 lost.start()
@@ -96,7 +97,7 @@ describe('driver.py', { timeout: 60_000 }, () => {
   ])('goes on after %s', async (_name, target) => {
     const project = new Project({ 'a.py': `import sys, threading\nt = threading.Thread(target=${target})\nt.start()\nt.join()\nprint(1)` });
     expect(await python(project, DRIVER, project.path('a.py'))).toMatchObject({ stdout: '1', exitCode: 0 });
-    expect(existsSync(project.path('traceback'))).toBe(false);
+    expect(['traceback', 'fams-ops-lost-thread'].filter((name) => existsSync(project.path(name)))).toEqual([]);
   });
 
   it('reports a daemon thread that has failed until another takes its place', async () => {

@@ -22,7 +22,7 @@ public final class JavaAgent {
     Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
       System.err.print("Exception in thread \"" + thread.getName() + "\" ");
       failure.printStackTrace();
-      if (thread.isDaemon()) LostThread.report(new File(scratch, LostThread.FILE), failure, LostThread.START_TICKS);
+      if (thread.isDaemon()) LostThread.report(new File(scratch, LostThread.FILE), failure, LostThread.START_TICKS, LostThread.LASTING_TICKS);
       else fail(rootCauseOf(failure).toString(), failure);
     });
     IdleWatch.start(new File(scratch, IdleWatch.FILE));

@@ -8,25 +8,29 @@ import java.nio.file.Paths;
 import java.util.Arrays;
 
 /**
- * Reports a daemon thread that a program has started with, and that an exception has ended. A thread that starts later is taken for a
- * task. templates/applications/driver.py does the same for Python.
+ * Reports a daemon thread that a program has started with, and that an exception has ended. A thread that starts later, or ends soon, is
+ * taken for a task. templates/applications/driver.py does the same for Python.
  */
 final class LostThread {
   /** Exists beside FAMS_OPS_TRACEBACK until a thread with a like name runs. It has the exception's type, because a message could have a secret. */
   static final String FILE = "fams-ops-lost-thread";
-  /** One minute. */
+  /** A tick is 10 ms. */
   static final long START_TICKS = 6000;
+  static final long LASTING_TICKS = 3000;
   private static final long POLL_MS = 1000;
 
   private LostThread() {}
 
   /** Call it in the thread that ends. */
-  static void report(File marker, Throwable failure, long startTicks) {
+  static void report(File marker, Throwable failure, long startTicks, long lastingTicks) {
     Thread lost = Thread.currentThread();
     // A pool replaces its threads, and a virtual thread is a task.
     boolean isPooled = Arrays.stream(failure.getStackTrace()).anyMatch(frame -> frame.toString().matches(".*\\.(ThreadPoolExecutor\\.runWorker|ForkJoinWorkerThread\\.run)\\(.*"));
     try {
-      if (isPooled || lost.getClass().getName().contains("Virtual") || startTicksOf("thread-self") - startTicksOf("self") >= startTicks) return;
+      if (isPooled || lost.getClass().getName().contains("Virtual")) return;
+      long began = startTicksOf("thread-self");
+      long now = Math.round(100 * Double.parseDouble(read("uptime").split(" ")[0]));
+      if (began - startTicksOf("self") >= startTicks || now - began < lastingTicks) return;
       Files.write(marker.toPath(), failure.getClass().getName().getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       return;
@@ -52,7 +56,11 @@ final class LostThread {
   }
 
   private static long startTicksOf(String process) throws IOException {
-    String stat = new String(Files.readAllBytes(Paths.get("/proc", process, "stat")), StandardCharsets.ISO_8859_1);
+    String stat = read(process + "/stat");
     return Long.parseLong(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[19]);
+  }
+
+  private static String read(String procFile) throws IOException {
+    return new String(Files.readAllBytes(Paths.get("/proc", procFile)), StandardCharsets.ISO_8859_1);
   }
 }

@@ -24,7 +24,7 @@ public class LostThreadTest {
   private Thread watched(Runnable task) {
     Thread thread = new Thread(task, "poller-1");
     thread.setUncaughtExceptionHandler((ended, failure) -> {
-      LostThread.report(marker(), failure, Long.MAX_VALUE);
+      LostThread.report(marker(), failure, Long.MAX_VALUE, 0);
       reported.release();
     });
     return thread;
@@ -50,8 +50,11 @@ public class LostThreadTest {
   }
 
   @Test(timeout = 60_000)
-  public void aThreadThatStartsLaterIsATask() throws Exception {
-    Thread task = new Thread(() -> LostThread.report(marker(), new IllegalStateException(), 0));
+  public void aThreadThatStartsLaterOrEndsSoonIsATask() throws Exception {
+    Thread task = new Thread(() -> {
+      LostThread.report(marker(), new IllegalStateException(), 0, 0);
+      LostThread.report(marker(), new IllegalStateException(), Long.MAX_VALUE, LostThread.LASTING_TICKS);
+    });
     task.start();
     task.join();
     assertFalse(marker().exists());
