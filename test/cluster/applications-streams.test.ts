@@ -1,4 +1,4 @@
-// A Kafka Streams application whose state an update or a command could lose. kcat reads its counts.
+// Applications whose state an update or a command could part from their offsets. kcat reads the counts.
 import { copyFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
@@ -89,5 +89,16 @@ describeCluster('a Kafka Streams application', options, ({ bed, fams, kcat }) =>
     for (const topic of changelogs) await fams.succeed('topics', 'delete', topic, '--confirm', topic);
     await launch('totals');
     await expectNextCount('4');
+  });
+
+  it('a program with files keeps its group until they are reset', async () => {
+    writeBesideInventory(fams, 'ledger.sh', '#!/bin/sh\necho row >>"$FAMS_OPS_CHECKPOINT/rows"\nexec sleep 86400\n');
+    await fams.writeInventory({ applications: [{ name: 'ledger', type: 'command', file: 'ledger.sh' }] });
+    await fams.succeedDespite(['kafka.lag'], 'launch', '--yes');
+    await bed.operator(['kcat', '-b', `${bed.address(1)}:9092`, '-G', 'ledger', '-o', 'beginning', '-e', '-q', 'orders']);
+    await fams.succeed('stop', 'ledger');
+    expect((await fams.fail(5, 'RISK_REFUSED', 'groups', 'delete', 'ledger', '--yes')).todo.join()).toContain('applications reset ledger');
+    await fams.succeed('applications', 'reset', 'ledger', '--yes');
+    await fams.succeed('groups', 'delete', 'ledger', '--yes');
   });
 });

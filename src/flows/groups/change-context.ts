@@ -12,7 +12,7 @@ import { SKIP_UNREACHABLE } from '../../run/connections.js';
 import { withCommandRun, type Run } from '../../run/run.js';
 import { requireClusterMetadata } from '../../run/kafka-context.js';
 import { requireGroup } from './lookup.js';
-import { stateNotesOf } from './state-notes.js';
+import { dependentStateOf, type DependentState } from './dependent-state.js';
 import type { ObservedGroup } from './summary.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
 import type { FindGroupOwner, GroupOwner } from './owner.js';
@@ -21,8 +21,7 @@ export interface GroupChangeContext {
   readonly group: ObservedGroup;
   readonly owner?: GroupOwner;
   readonly admin: KafkaAdmin;
-  /** What else has to go if the group is to start over; empty if no state is known to depend on its offsets. */
-  readonly stateNotes: readonly string[];
+  readonly state: DependentState;
   /** Returns the current time by the hosts' clocks, in epoch ms. */
   readonly now: () => number;
   /** Reads the offset samples of a topic, going back to `at` (epoch ms). */
@@ -67,7 +66,7 @@ export async function loadGroupChangeContext(run: Run, name: string, findOwner?:
     group,
     ...(owner && { owner }),
     admin,
-    stateNotes: stateNotesOf(group, metadata, observation),
+    state: dependentStateOf(group, metadata, observation),
     now: () => Date.now() + clockSkewMs,
     samplesSince: (at, topic) => readOffsetSamples(resolved, live, sampleSpanFor(Date.now() + clockSkewMs - at), { topic }),
     reload: async () => (await read()).groups.find((one) => one.name === group.name) ?? null,

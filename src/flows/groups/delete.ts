@@ -8,6 +8,7 @@ import { AppError } from '../../errors/app-error.js';
 import { requireConfirmation } from '../../run/confirm.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../../run/options.js';
 import { withGroupChangeContext, type GroupChangeContext } from './change-context.js';
+import { stateFilesError, stateTopicsNote } from './dependent-state.js';
 import { refuseActiveConsumers, resolveGroupTopic } from './lookup.js';
 import { requireNoNewCommits, requireNoStandaloneConsumer } from './standalone.js';
 import type { ObservedGroup } from './summary.js';
@@ -29,6 +30,7 @@ export interface GroupDeleteOptions extends FlowOptions {
   readonly group: string;
   /** Null for all topics of the group. */
   readonly topic: string | null;
+  readonly allowDataLoss?: boolean;
 }
 
 const DELETE_TIMEOUT_MS = 10_000;
@@ -42,13 +44,14 @@ export function deleteGroup(options: GroupDeleteOptions): Promise<Outcome<GroupD
 }
 
 export async function runGroupDelete(
-  { group, admin, stateNotes, now, reload, change }: GroupChangeContext,
+  { group, admin, state, now, reload, change }: GroupChangeContext,
   options: GroupDeleteOptions,
 ): Promise<GroupDeleteResult> {
   const { topic } = options;
   const { name } = group;
   if (topic !== null) resolveGroupTopic(group, topic);
   refuseActiveConsumers(group, topic, now());
+  if (state.hasFiles && options.allowDataLoss !== true) throw stateFilesError(name);
   await requireNoStandaloneConsumer({ group, now, reload }, options);
   const offsets = offsetsOf(group, topic);
   const topics = [...new Set(offsets.map((partition) => partition.topic))];
@@ -57,7 +60,7 @@ export async function runGroupDelete(
       ? 'It has no committed offsets.'
       : `This deletes its offsets for ${pluralize(offsets.length, 'partition')} of ${formatList(topics)}.`;
   const scope = topic === null ? '' : ` for topic ${topic}`;
-  for (const text of stateNotes) options.sink({ kind: 'note', text });
+  if (state.topics.length > 0) options.sink({ kind: 'note', text: stateTopicsNote(state.topics) });
   await requireConfirmation(options, 'groups delete', `Delete consumer group ${escapeInvisibleChars(name)}${scope}? ${impact}`);
   const what = topic === null ? 'deleted' : `offsets in ${topic} deleted`;
   await change([{ of: `group ${escapeInvisibleChars(name)}`, what, hosts: [] }], async () => {

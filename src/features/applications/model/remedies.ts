@@ -33,7 +33,7 @@ export function checkpointRemedy(
   const fromBackup = remedy`To get it from a backup, run ${restore}, then ${launch}.`;
   switch (problem) {
     case 'missing':
-      return remedy`${fromBackup} ${byHand} ${startOver}`;
+      return remedy`Check that its disk or spark.storage is mounted. ${fromBackup} ${byHand} ${startOver}`;
     case 'outdated':
       return remedy`${byHand} To continue from this one and repeat the output since, run ${resumeCommandOf(name)}, then ${launch}. ${startOver}`;
     case 'reverted':
@@ -106,6 +106,6 @@ export const deletedRecordsRemedy = (name: string, failure: string): Remedy | nu
 
 /** The state is read from its files only at a start, so the newest backups may have the damaged file too. */
 export const damagedStateRemedy = (name: string, failure: string): Remedy | null =>
-  /CANNOT_LOAD_STATE_STORE/.test(failure)
+  failure.includes('CANNOT_LOAD_STATE_STORE')
     ? remedy`A file of its state is missing or damaged. To go back to a checkpoint from before that, run ${stopCommandOf(name)}, ${conditional(changes('fams-ops restore DIR --applications', name, '--until', 'TIME'))} and ${conditional(ops.launch)}. To start over, run ${resetCommandOf(name)}.`
     : null;
