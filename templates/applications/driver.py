@@ -15,6 +15,7 @@ import sys
 import threading
 import time
 import traceback
+from collections.abc import Callable
 from importlib.machinery import SourceFileLoader
 from types import FrameType, ModuleType
 
@@ -80,7 +81,7 @@ def start_ticks_of(process: str) -> int:
 
 
 def report_lost_thread(lost: threading.Thread, error_type: type) -> None:
-    """Runs in the daemon thread that ends; see LostThread.java."""
+    """Runs in the thread that ends; see LostThread.java."""
     marker = os.path.join(os.path.dirname(TRACEBACK_FILE), "fams-ops-lost-thread")
 
     def count_like() -> int:
@@ -100,19 +101,34 @@ def report_lost_thread(lost: threading.Thread, error_type: type) -> None:
         threading.Thread(target=await_replacement, args=[count_like()], name="fams-ops-lost-thread", daemon=True).start()
 
 
+def watch_threads(pid: int) -> None:
+    """A program may replace threading.excepthook, so this wraps the function with which each thread calls that hook."""
+    make_invoker = threading._make_invoke_excepthook
+
+    def make_reporting_invoker() -> "Callable[[threading.Thread], None]":
+        invoke = make_invoker()
+
+        def report_and_invoke(thread: threading.Thread) -> None:
+            error_type = sys.exc_info()[0]
+            if os.getpid() == pid and not issubclass(error_type, SystemExit):
+                with contextlib.suppress(OSError, RuntimeError):
+                    report_lost_thread(thread, error_type)
+            invoke(thread)
+
+        return report_and_invoke
+
+    threading._make_invoke_excepthook = make_reporting_invoker
+
+
 def crash_with_threads() -> None:
     """Python only prints the exception of a thread, so a program that has lost its consumer would run on, or exit with 0."""
     pid = os.getpid()
 
     def crash(failure: "threading.ExceptHookArgs") -> None:
         print_failure(failure)
-        if failure.thread is None or issubclass(failure.exc_type, SystemExit):
+        if failure.thread is None or failure.thread.daemon or issubclass(failure.exc_type, SystemExit):
             return
         if os.getpid() != pid or TERMINATED.is_set() or THREAD_FAILED.is_set():
-            return
-        if failure.thread.daemon:
-            with contextlib.suppress(OSError, RuntimeError):
-                report_lost_thread(failure.thread, failure.exc_type)
             return
         THREAD_FAILED.set()
         record(failure.exc_value)
@@ -126,6 +142,8 @@ def crash_with_threads() -> None:
 
     print_failure = threading.excepthook
     threading.excepthook = crash
+    if hasattr(threading, "_make_invoke_excepthook"):
+        watch_threads(pid)
 
 
 def names_in(directory: str) -> "list[str]":

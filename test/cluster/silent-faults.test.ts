@@ -38,6 +38,7 @@ def poll():
         time.sleep(0.1)
     raise KeyError("price")
 
+threading.excepthook = print
 threading.Thread(target=poll, daemon=True).start()
 time.sleep(6000)
 `;
@@ -48,6 +49,7 @@ const JAVA_DAEMON = `public class Poller {
       while (!new java.io.File("/tmp/blip").exists()) java.util.concurrent.locks.LockSupport.parkNanos(100_000_000);
       throw new IllegalStateException("price");
     });
+    Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> failure.printStackTrace());
     poller.setDaemon(true);
     poller.start();
     Thread.sleep(6_000_000);

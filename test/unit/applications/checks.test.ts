@@ -75,7 +75,7 @@ it.each<[RegExp, Parameters<typeof problems>]>([
   [/^warn: has exited with 0 and is not restarted/, [FINISHED, { hasRunLong: true }]],
   [/^warn: has exited with 0 .* its output ends with KeyError: 1/, [FINISHED, { lastException: 'KeyError: 1' }]],
   [/^warn: has been running without 1 of the processes/, [{}, { lostWorkers: { count: 1, ms: 90_000 } }]],
-  [/^warn: .* without a daemon thread .* ValueError/, [{}, { lostThread: { exception: 'ValueError', ms: 90_000 } }]],
+  [/^warn: .* without a thread .* ValueError/, [{}, { lostThread: { exception: 'ValueError', ms: 90_000 } }]],
   [/^warn: has had no task in its executors/, [{}, { idleMs: 40_000 }]],
   [/^warn: is writing to \/state.db, which has been deleted/, [{}, { deletedFile: '/state.db' }]],
   [/^warn: is starting again: KeyError/, [{ restarts: 1, startedAt: ago(5), lastExit: 'KeyError' }, { state: 'starting' }]],

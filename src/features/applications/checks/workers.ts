@@ -15,8 +15,8 @@ export function judgeWorkers(
   const { component } = placed.instance;
   if (state.lostThread !== undefined && state.lostThread.ms >= limits.lostWorkerSeconds * 1000) {
     const { exception, ms } = state.lostThread;
-    const message = `has been running for ${formatSecondsOrMinutes(ms)} without a daemon thread that it started with, which has raised ${escapeInvisibleChars(exception)}`;
-    const fix = remedy`Check ${ops.logs(component)}, then run ${conditional(ops.restart(component, host.host))}. Catch that exception in the thread, or make it no daemon, so that its failure restarts the program.`;
+    const message = `has been running for ${formatSecondsOrMinutes(ms)} without a thread that it started with, which has raised ${escapeInvisibleChars(exception)}`;
+    const fix = remedy`Check ${ops.logs(component)}, then run ${conditional(ops.restart(component, host.host))}. To have that done for you, make the program exit when that thread fails.`;
     return warn(target, 'lost-thread', message, fix);
   }
   if (state.lostWorkers !== undefined && state.lostWorkers.ms >= limits.lostWorkerSeconds * 1000 && application.isMeantToEnd !== true) {

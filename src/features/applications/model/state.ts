@@ -69,7 +69,7 @@ const stateSchema = z.object({
   lastException: z.string().exactOptional(),
   /** How many of the processes that a plain program has started with are missing, and for how long; see Workers.java. */
   lostWorkers: z.object({ count: z.number(), ms: z.number() }).exactOptional(),
-  /** The type of the exception that has ended a daemon thread, and for how long that is missing; see LostThread.java. */
+  /** The type of the exception that has ended a thread, and for how long that is missing; see LostThread.java. */
   lostThread: z.object({ exception: z.string(), ms: z.number() }).exactOptional(),
   /** The application.id and the stores of each Kafka Streams client; see StreamsWatch.java. */
   streams: z.array(z.object({ id: z.string(), stores: z.array(z.string()) })).exactOptional(),

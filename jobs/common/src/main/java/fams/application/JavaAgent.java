@@ -22,9 +22,9 @@ public final class JavaAgent {
     Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
       System.err.print("Exception in thread \"" + thread.getName() + "\" ");
       failure.printStackTrace();
-      if (thread.isDaemon()) LostThread.report(new File(scratch, LostThread.FILE), failure, LostThread.START_TICKS, LostThread.LASTING_TICKS);
-      else fail(rootCauseOf(failure).toString(), failure);
+      if (!thread.isDaemon()) fail(rootCauseOf(failure).toString(), failure);
     });
+    LostThread.start(new File(scratch, LostThread.FILE));
     IdleWatch.start(new File(scratch, IdleWatch.FILE));
     StreamsWatch.start(new File(scratch, StreamsWatch.FILE), STREAMS_GRACE_MS, () -> fail("its Kafka Streams client has shut down, usually after an exception in a stream thread", null));
   }

@@ -8,18 +8,42 @@ import java.nio.file.Paths;
 import java.util.Arrays;
 
 /**
- * Reports a daemon thread that a program has started with, and that an exception has ended. A thread that starts later, or ends soon, is
+ * Reports a thread that a program has started with, and that an exception has ended. A thread that starts later, or ends soon, is
  * taken for a task. templates/applications/driver.py does the same for Python.
  */
 final class LostThread {
   /** Exists beside FAMS_OPS_TRACEBACK until a thread with a like name runs. It has the exception's type, because a message could have a secret. */
   static final String FILE = "fams-ops-lost-thread";
   /** A tick is 10 ms. */
-  static final long START_TICKS = 6000;
+  private static final long START_TICKS = 6000;
   static final long LASTING_TICKS = 3000;
+  /** Long enough not to race with a program that sets its handler at the start. */
+  private static final long HANDLER_POLL_MS = 10_000;
   private static final long POLL_MS = 1000;
 
   private LostThread() {}
+
+  /** A program may replace the default handler at any time, so this puts the report in front of whichever one is set. */
+  static void start(File marker) {
+    Thread thread = new Thread(() -> {
+      try {
+        for (Thread.UncaughtExceptionHandler wrapper = null; ; ) {
+          Thread.sleep(HANDLER_POLL_MS);
+          Thread.UncaughtExceptionHandler current = Thread.getDefaultUncaughtExceptionHandler();
+          if (current == wrapper || current == null) continue;
+          wrapper = (ended, failure) -> {
+            report(marker, failure, START_TICKS, LASTING_TICKS);
+            current.uncaughtException(ended, failure);
+          };
+          Thread.setDefaultUncaughtExceptionHandler(wrapper);
+        }
+      } catch (InterruptedException e) {
+        // This thread is never interrupted.
+      }
+    }, "fams-ops-handler");
+    thread.setDaemon(true);
+    thread.start();
+  }
 
   /** Call it in the thread that ends. */
   static void report(File marker, Throwable failure, long startTicks, long lastingTicks) {
