@@ -61,3 +61,18 @@ export function parseApplicationReport(output: string): ApplicationReport {
     rejection: rejected === null ? null : parseRejection(rejected),
   };
 }
+
+/**
+ * Counts the exits since the first report. The supervisor raises its restart count just before it ends the backoff, so one report can
+ * have an exit twice. An exit therefore counts once two reports in a row have it.
+ */
+export function newExitCounter(): (exits: number) => number {
+  let first: number | undefined;
+  let previous: number | undefined;
+  return (exits) => {
+    first ??= exits;
+    const confirmed = Math.min(exits, previous ?? exits);
+    previous = exits;
+    return confirmed - first;
+  };
+}

@@ -18,7 +18,7 @@ import { applicationChecks } from '../checks/running.js';
 import { applicationSecrets } from '../checks/secrets.js';
 import { deletedRecordsRemedy, holdRemedy } from '../model/remedies.js';
 import { isReady, type Failure } from '../model/state.js';
-import { readApplicationReport, type ApplicationReport } from './report.js';
+import { newExitCounter, readApplicationReport, type ApplicationReport } from './report.js';
 import type { AccessProblem } from '../model/access.js';
 import { applicationStopRisks } from './stop-risks.js';
 import { readAccessProblem } from './access.js';
@@ -86,15 +86,15 @@ function readinessGateOf(name: string, resolved: ResolvedCluster, placed: readon
 }
 
 function instancePollOf(name: string, resolved: ResolvedCluster, placed: PlacedInstance): ReadinessGate['poll'] {
-  let exitsBefore: number | undefined;
+  const countNewExits = newExitCounter();
   let firstPid: number | undefined;
   let searchedAtMs = 0;
   return async (live, elapsedMs) => {
     const host = placed.instance.host.name;
     const report = await readApplicationReport(live.session(host), placed.layout.service, live.signal);
-    exitsBefore ??= report.exits;
+    const newExits = countNewExits(report.exits);
     // After one failure, an earlier version may take over, or the cause may have passed.
-    const hasFailed = report.hasFallback ? report.exits - exitsBefore >= 2 : report.exits > 0;
+    const hasFailed = report.hasFallback ? newExits >= 2 : report.exits > 0;
     firstPid ??= report.state?.pid;
     const result = judge(report, { name, host, resolved, elapsedMs, hasRunAgain: report.state?.pid !== firstPid });
     const hasFailedRun = report.state?.state === 'waiting' && report.state.schedule?.failure !== undefined;
