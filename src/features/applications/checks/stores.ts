@@ -52,7 +52,9 @@ const unusedChangelogsSource = defineClusterDataSource<ReadonlyMap<string, reado
   read: async (context) => {
     const clients = await readStreamsClients(context);
     if (clients.size === 0) return new Map();
-    const [{ topics }, { groups }] = await Promise.all([context.once(metadata), context.once(consumerGroupsSource)]);
+    const [{ topics }, { groups, missing }] = await Promise.all([context.once(metadata), context.once(consumerGroupsSource)]);
+    // A changelog whose group is not listed would pass for one of another application.
+    if (missing.length > 0) throw new Error(missing.join(' '));
     const names = topics.map(({ name }) => name);
     return new Map([...clients].map(([target, own]) => [target, unusedChangelogsOf(own, names, groups)]));
   },
