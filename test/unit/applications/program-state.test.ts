@@ -79,7 +79,7 @@ describe.each(SHELLS)('%s', { timeout: 120_000 }, (shell) => {
     const { commits } = await runWriter(program);
     const access = { session: program.host.session(), signal: new AbortController().signal };
     const untilResumed = (): Promise<void> => expect.poll(commits, POLL).toBeGreaterThan(commits() + 2);
-    const files = { hasState: true, bytes: 0, caches: [], links: [] };
+    const files = { hasState: true, bytes: 0, caches: [], stores: [], links: [] };
     await expect(copyProgramFiles(access, program.paths, [files, untilResumed, () => false], 1).next()).rejects.toThrow(
       'pause of 1 seconds',
     );
@@ -108,6 +108,15 @@ describe.each(SHELLS)('%s', { timeout: 120_000 }, (shell) => {
     await program.backup();
     await program.restore();
     expect(['own', 'totals'].map((name) => existsSync(`${localCheckpoint}/${name}`))).toEqual([true, false]);
+  });
+
+  it('is partial for a store of Kafka Streams that has no changelog', async () => {
+    const program = started();
+    const stores = ['0_0/rocksdb/sums', '0_1/rocksdb/sums', '1_0/daily/daily.1700000000000', 'global/rocksdb/prices'];
+    for (const name of ['kafka-streams-process-metadata', ...stores.map((store) => `${store}/CURRENT`)])
+      write(`${program.paths.localCheckpoint}/totals/${name}`, '');
+    const named = (await program.backup()).missing.map((text) => /^The store (\w+) .* has no changelog/.exec(text)?.[1]);
+    expect(named.toSorted()).toEqual(['daily', 'sums']);
   });
 
   it('is partial without the files behind a link, and those beside the code', async () => {

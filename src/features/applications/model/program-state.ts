@@ -30,6 +30,8 @@ export interface ProgramFiles {
   readonly bytes: number;
   /** The directories that the program rebuilds from changelog topics. Each is named after its consumer group. */
   readonly caches: readonly string[];
+  /** The RocksDB stores of Kafka Streams in those directories, each with the topic from which it would be rebuilt. */
+  readonly stores: readonly { readonly name: string; readonly changelog: string }[];
   readonly links: readonly string[];
 }
 
@@ -79,8 +81,22 @@ export function classifyFiles({ files, links }: FileListing, topics: Iterable<st
   };
   const caches = [...new Set(files.flatMap(({ path }) => cacheOf(path)))].toSorted();
   const own = files.filter(({ path }) => !isOfLauncher(path) && !caches.some((dir) => path.startsWith(`${dir}/`)));
-  return { hasState: own.length > 0, bytes: sumOf(own, ({ size }) => size), caches, links };
+  return { hasState: own.length > 0, bytes: sumOf(own, ({ size }) => size), caches, stores: storesIn(files, caches), links };
 }
+
+/** Below the directory of its task, a key-value store is in rocksdb/NAME, and a segment of a window store in NAME/NAME.NUMBER. */
+const STORE_FILE = /^\d+_\d+\/(?:rocksdb\/([^/]+)|([^/]+)\/\2[.:]\d+)\/CURRENT$/;
+
+const storesIn = (files: FileListing['files'], caches: readonly string[]): ProgramFiles['stores'] =>
+  caches.flatMap((dir) => {
+    const matches = files.map(({ path }) => (path.startsWith(`${dir}/`) ? STORE_FILE.exec(path.slice(dir.length + 1)) : null));
+    const names = new Set(matches.flatMap((match) => match?.[1] ?? match?.[2] ?? []));
+    return [...names].map((name) => ({ name, changelog: `${posix.basename(dir)}-${name}-changelog` }));
+  });
+
+/** No copy of their files is made, and nothing else can bring them back. */
+export const storesWithoutChangelog = ({ stores }: ProgramFiles, hasTopic: (name: string) => boolean): readonly string[] =>
+  stores.filter(({ changelog }) => !hasTopic(changelog)).map(({ name }) => name);
 
 const isOfLauncher = (path: string): boolean => path === `checkpoint/./${RECORD_FILE}` || path.startsWith('checkpoint/./.fams-ops-');
 

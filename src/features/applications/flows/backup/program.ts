@@ -4,7 +4,13 @@ import { AppError } from '../../../../errors/app-error.js';
 import { isSelected, matchesAnyPattern, type TopicSelection } from '../../../../model/queries/topic-patterns.js';
 import type { ApplicationCheckpoint } from '../../model/checkpoint.js';
 import { programGroupsOf, type SavedProgramGroup } from '../../model/program-groups.js';
-import { cachedGroupsOf, classifyFiles, type PlainProgram, type ProgramDescription } from '../../model/program-state.js';
+import {
+  cachedGroupsOf,
+  classifyFiles,
+  storesWithoutChangelog,
+  type PlainProgram,
+  type ProgramDescription,
+} from '../../model/program-state.js';
 import { describeUncovered, lostCheckpointError, skipped } from './outcomes.js';
 
 export async function planProgramBackup(
@@ -19,10 +25,15 @@ export async function planProgramBackup(
   if (isOutdated || !hasRecord) throw lostCheckpointError(current.location, current.host);
   const { topics } = await kafka.log.ids();
   const files = classifyFiles(await program.current.list(), topics.keys());
-  const missing = files.links.map(
+  const missingLinks = files.links.map(
     (link) =>
       `The files behind the link ${current.location}/${link} of application ${name} are not saved. Move them there, or link that whole directory.`,
   );
+  const missingStores = storesWithoutChangelog(files, (topic) => topics.has(topic)).map(
+    (store) =>
+      `The store ${store} of application ${name} has no changelog topic, so it is not saved. Enable its logging. If it is rebuilt from its source topic, set "state: cache"; if it is no longer used, delete its directories.`,
+  );
+  const missing = [...missingLinks, ...missingStores];
   const { elsewhere } = program;
   // An entry without files still tells a restore to hold the program.
   if (!files.hasState && elsewhere === undefined) return { ...skipped(), missing };

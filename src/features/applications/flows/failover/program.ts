@@ -5,7 +5,7 @@ import type { CarriedApplication } from '../../../mirror/flows/failover/particip
 import type { GroupWithOffsets } from '../../../../model/observed.js';
 import type { ApplicationCheckpoint } from '../../model/checkpoint.js';
 import { startOverHint } from '../../model/consequences.js';
-import { classifyFiles, type PlainProgram, type ProgramFiles } from '../../model/program-state.js';
+import { classifyFiles, storesWithoutChangelog, type PlainProgram, type ProgramFiles } from '../../model/program-state.js';
 import { AFTER_FAILOVER } from '../../model/stamp.js';
 import {
   keepsOwnWarning,
@@ -104,6 +104,8 @@ export class ProgramCarrier implements Carrier {
     }
     const { files, start } = own;
     if (files.links.length > 0) return { kind: 'stay', reason: `${source.current.location}/${files.links[0] ?? ''} links to other files` };
+    const [unlogged] = storesWithoutChangelog(files, (topic) => handover.primary.topicNames.includes(topic));
+    if (unlogged !== undefined) return { kind: 'stay', reason: `its store ${unlogged} has no changelog topic` };
     const { uncopied } = source.program;
     if (uncopied !== undefined)
       return { kind: 'stay', reason: `it has written ${uncopied}, outside FAMS_OPS_CHECKPOINT and its working directory` };
