@@ -31,8 +31,6 @@ describeGenerations('topics produce', { hosts: 3, inventory: { streaming: false,
     const child = fams.spawn('topics', 'produce', topic, '--key-separator', ':');
     let output = '';
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (output += chunk.toString()));
-    // An early exit is reported through its exit code.
-    child.stdin.on('error', () => undefined);
     return { child, ended: once(child, 'close').then(() => ({ code: child.exitCode, output })) };
   };
   const waitForRecords = (topic: string): Promise<unknown> =>

@@ -188,6 +188,8 @@ export class Bed {
       cwd: options.cwd,
       stdio: 'pipe',
     });
+    // A command that a test interrupts leaves its input unread.
+    child.stdin.on('error', () => undefined);
     this.#spawned.add(child);
     child.once('close', () => this.#spawned.delete(child));
     return child;
