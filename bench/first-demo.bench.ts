@@ -1,4 +1,4 @@
-// `npm run demo` in a fresh clone with empty caches, against fams-ops 0.8.0. It measures the last commit, and downloads everything twice.
+// `npm run demo` in a fresh clone with empty caches. It measures the last commit, and downloads everything in each round.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,15 +10,14 @@ import { printFigures, runInterleaved, type Contender } from './figures.js';
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const ROUNDS = Number(process.env['FAMS_OPS_BENCH_ROUNDS'] ?? 3);
 
-const demoAt = (name: string, commit: string): Contender => ({
-  name,
+const demo: Contender = {
+  name: 'npm run demo',
   run: async () => {
     const dir = mkdtempSync(join(tmpdir(), 'fams-first-demo-'));
     const cwd = join(dir, 'clone');
     const caches = { npm_config_cache: `${dir}/npm`, MAVEN_OPTS: `-Dmaven.repo.local=${dir}/maven`, XDG_CACHE_HOME: `${dir}/cache` };
     const options = { cwd, env: { ...caches, XDG_DATA_HOME: `${dir}/data`, NODE_ENV: undefined } };
     await execa('git', ['clone', '--quiet', ROOT, cwd]);
-    await execa('git', ['checkout', '--quiet', commit], { cwd });
     const began = performance.now();
     try {
       for await (const line of execa('npm', ['run', 'demo'], options).iterable({ from: 'stderr' }))
@@ -30,8 +29,8 @@ const demoAt = (name: string, commit: string): Contender => ({
       rmSync(dir, { recursive: true });
     }
   },
-});
+};
 
 it('the first demo', async () => {
-  printFigures('First demo', await runInterleaved([demoAt('baseline: 0.8.0', '59f59ff6'), demoAt('this commit', 'HEAD')], ROUNDS));
+  printFigures('First demo', await runInterleaved([demo], ROUNDS));
 });
