@@ -1,4 +1,3 @@
-import { setFlagsFromString } from 'node:v8';
 import * as Flags from '@oclif/core/flags';
 import { BaseCommand, example, type CommandInput } from '../../cli/base-command.js';
 import { currentProgram } from '../../cli/program.js';
@@ -23,8 +22,6 @@ export default class MonitorRun extends BaseCommand<typeof MonitorRun, object> {
         exitCode: 0,
         result: await (await import('../../features/monitor/flows/step.js')).performStep(flow),
       };
-    // The loop is idle for months. V8 would grow its young generation by tens of megabytes meanwhile.
-    setFlagsFromString('--semi-space-growth-factor=1');
     const { runMonitor } = await import('../../features/monitor/flows/run.js');
     const cluster = await runMonitor(
       { inventory, isInstalled: flags.installed, log: flags.quiet ? () => undefined : log },
