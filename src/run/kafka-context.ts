@@ -71,13 +71,21 @@ export function requireTopic(name: string, { topics }: ClusterMetadata): TopicSt
 /**
  * Reads the running brokers' configs, from which topics inherit their defaults.
  * If none is running, falls back to the config files, which do not include dynamic configs.
+ * @param metadata leaves out the brokers that it does not list, because one that hangs would take the whole timeout
  * @throws AppError NOT_READY if there are brokers and no config can be read, because a guessed retention would be misleading
  */
-export async function readBrokerConfigs(admin: KafkaAdmin, resolved: ResolvedCluster, facts: FactsByHost): Promise<BrokerConfigs> {
+export async function readBrokerConfigs(
+  admin: Pick<KafkaAdmin, 'nodeConfig'>,
+  resolved: ResolvedCluster,
+  facts: FactsByHost,
+  metadata?: Pick<ClusterMetadata, 'brokers'>,
+): Promise<BrokerConfigs> {
   const brokers = placedInstancesOf(resolved, KAFKA_COMPONENT);
   const running = brokers.filter((broker) => broker.running !== null);
+  const registered = running.filter((broker) => metadata?.brokers.some(({ id }) => id === runningBrokerId(broker)));
+  const asked = [registered, running].find(({ length }) => length > 0) ?? brokers;
   const results = await Promise.allSettled(
-    (running.length > 0 ? running : brokers).map(async (broker) => {
+    asked.map(async (broker) => {
       const host = facts.get(broker.instance.host.name);
       if (host === undefined) throw new Error(`${broker.instance.host.name} is unreachable`);
       return [runningBrokerId(broker), await admin.nodeConfig(broker, host)] as const;

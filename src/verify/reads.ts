@@ -99,9 +99,9 @@ export class ClusterReadCache implements EvidenceReadContext {
   }
 
   /** Reads a data source with this function, for a caller that has more than the read context offers. */
-  supply<T>(source: ClusterEvidenceSource<T>, supplier: () => Promise<T>): void {
+  supply<T>(source: ClusterEvidenceSource<T>, supplier: () => Promise<T>, deadlineMs = source.deadlineMs): void {
     if (this.#entries.some((entry) => entry.source === source)) return;
-    const read = readWithDeadline(source.deadlineMs, supplier);
+    const read = readWithDeadline(deadlineMs, supplier);
     this.#remember({ kind: 'cluster', source, read, startedAt: performance.now(), ms: 0 }, [read]);
   }
 

@@ -66,7 +66,7 @@ export async function produceToTopic(options: ProduceOptions): Promise<Outcome<P
 
 async function produceContextOf(state: TopicState, context: KafkaAdminContext): Promise<ProduceContext> {
   const { resolved, facts, metadata, live } = context;
-  const configs = await readBrokerConfigs(context.admin, resolved, facts);
+  const configs = await readBrokerConfigs(context.admin, resolved, facts, metadata);
   const [configured = state] = withTopicDefaults({ ...metadata, topics: [state] }, configs).topics;
   const maxBytes = effectiveTopicSetting(configured, 'max.message.bytes');
   const topic = {

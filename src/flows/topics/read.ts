@@ -23,7 +23,7 @@ export async function readTopicData(
     admin.listOffsets(partitions, 'end'),
     readReplicaSizes(resolved, live),
     sampling,
-    readBrokerConfigs(admin, resolved, facts),
+    readBrokerConfigs(admin, resolved, facts, metadata),
   ]);
   return { metadata, first, end, sizes, samples, configs };
 }

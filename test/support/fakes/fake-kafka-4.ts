@@ -21,6 +21,7 @@ export interface FakeKafka4 {
   readonly admin: KafkaAdmin;
   readonly external: ReadOnlyCluster;
   readonly requests: readonly { readonly api: KafkaApiName; readonly body: ProtocolStruct }[];
+  dial(): Promise<Duplex>;
   stop(): Promise<void>;
 }
 
@@ -73,6 +74,7 @@ export async function startFakeKafka4(
     admin: kraftAdminFactory(() => Promise.resolve(access))(resolved, live, deadlineMs, metadataOf([{ id: 0, ...endpoint }], [orders])),
     external: externalCluster([endpoint], access, { ...live, dial: dialTcp }, deadlineMs),
     requests,
+    dial: server.dial,
     stop: () => server.stop(),
   };
 }

@@ -87,3 +87,10 @@ it('keeps only the facts when the cluster is resolved again', async () => {
   expect([await after.once(whole), await before.once(whole)]).toEqual([2, 1]);
   expect(after.each(facts)).toBe(hosts);
 });
+
+it('gives up a supplied source at the deadline of its caller', async () => {
+  const { whole } = counting();
+  const reads = readsOf(healthy(resolved), resolved, LIVE);
+  reads.supply(whole, () => Promise.withResolvers<number>().promise, 10);
+  expect(await reads.read(whole)).toEqual({ ok: false, reason: 'timed out after 0.01 s' });
+});

@@ -19,8 +19,8 @@ declare module '../../../verify/select-checks.js' {
   interface CheckSelection {
     /** The mirrored topics to compare whole: names, or prefixes followed by `*`. */
     readonly compare?: readonly string[];
-    /** For a caller that must not wait long for a slow link between the clusters. */
-    readonly comparisonMs?: number;
+    /** For a caller that must not wait long for a slow link between the clusters, or for a broker that hangs. */
+    readonly mirrorDeadlines?: { readonly comparisonMs: number; readonly totalMs: number };
   }
 }
 
@@ -32,10 +32,10 @@ export async function supplyMirrorStatus(
   if (options.compare !== undefined) {
     const status = await compareMirroredTopics(reads, options, options.compare);
     reads.supply(mirrorSource, () => Promise.resolve(status));
-  } else if (isInPair(reads.resolved) && checks.some(({ needs }) => needs.includes(mirrorSource)))
-    reads.supply(mirrorSource, () =>
-      gatherMirrorStatus(reads, options, { deadline: AbortSignal.timeout(options.comparisonMs ?? COMPARISON_DEADLINE_MS) }),
-    );
+  } else if (isInPair(reads.resolved) && checks.some(({ needs }) => needs.includes(mirrorSource))) {
+    const { comparisonMs = COMPARISON_DEADLINE_MS, totalMs } = options.mirrorDeadlines ?? {};
+    reads.supply(mirrorSource, () => gatherMirrorStatus(reads, options, { deadline: AbortSignal.timeout(comparisonMs) }), totalMs);
+  }
 }
 
 async function gatherMirrorStatus(

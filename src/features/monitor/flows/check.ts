@@ -12,11 +12,14 @@ import { impactOf } from '../../../verify/impact/impact.js';
 import { isUrgentImpact } from '../../../verify/impact/wording.js';
 import { allChecks, checksMatching, selectChecks } from '../../../verify/select-checks.js';
 import { installedBuild } from '../live/build.js';
+import { CHECK_MS } from '../live/steps.js';
 import { problemsOf } from '../model/problems.js';
 import type { MonitorSettings } from '../model/settings.js';
 import type { CheckResult } from '../model/state.js';
 
-const FAST = { fast: true, topic: null, comparisonMs: 25_000, ignoresLocalCode: true } as const;
+/** A check that outlasts CHECK_MS is killed, and then reports nothing of what it has found. */
+const mirrorDeadlines = { comparisonMs: 25_000, totalMs: CHECK_MS - 30_000 };
+const FAST = { fast: true, topic: null, mirrorDeadlines, ignoresLocalCode: true } as const;
 
 /** @throws AppError if the inventory is invalid, or has no `monitor` */
 export async function loadMonitored(options: FlowOptions): Promise<{ readonly cluster: Cluster; readonly settings: MonitorSettings }> {

@@ -46,6 +46,9 @@ const portAfterRestart = ({ placed }: ResolvedCluster, host: HostName, port: num
 /** One connection pool per run, keyed by the run's `dial` function. */
 const connectionPools = new WeakMap<LiveCluster['dial'], BrokerConnectionPool>();
 
+/** The broker that was chosen last in each run. It is tried first, so that a broker that hangs delays only one call. */
+const lastChosen = new WeakMap<LiveCluster['dial'], number>();
+
 /** Requests forwarded to the controller use a separate connection: they can hang, and a broker serves each connection in order. */
 type Channel = 'broker' | 'controller';
 
@@ -107,9 +110,13 @@ export async function withBroker<T>(context: AdminContext, id: number, talk: (br
 
 /** Calls `talk` once, with the first broker found to reach the active controller, as others may be stale. Throws WIRE_FAILED. */
 export async function withAnyBroker<T>(context: AdminContext, talk: (broker: BrokerClient, quorum: Quorum) => Promise<T>): Promise<T> {
-  const endpoints = brokerEndpoints(context).filter(({ host }) => context.live.isReachable(host));
+  const { live } = context;
+  const rankOf = ({ id }: BrokerEndpoint): number => (id === lastChosen.get(live.dial) ? 0 : 1);
+  const endpoints = brokerEndpoints(context)
+    .filter(({ host }) => live.isReachable(host))
+    .toSorted((a, b) => rankOf(a) - rankOf(b));
   const others = new AbortController();
-  const signal = combineAbortSignals(context.live.signal, others.signal);
+  const signal = combineAbortSignals(live.signal, others.signal);
   const failures: string[] = [];
   let chosen: BrokerEndpoint | undefined;
   const attempt = (endpoint: BrokerEndpoint): Promise<T> => {
@@ -117,6 +124,7 @@ export async function withAnyBroker<T>(context: AdminContext, talk: (broker: Bro
       const quorum = await readQuorum(broker);
       if (chosen !== undefined) throw new Error('another broker responded first');
       chosen = endpoint;
+      lastChosen.set(live.dial, endpoint.id);
       return talk(broker, quorum);
     };
     return withConnection(context, endpoint, talkIfFirst, 'controller', signal);
@@ -144,7 +152,7 @@ export async function withAnyBroker<T>(context: AdminContext, talk: (broker: Bro
         (error: unknown) => {
           pending -= 1;
           failures.push(`${endpoint.host}: ${errorReasonOf(error)}`);
-          const isInterrupted = error instanceof AppError && error.code === 'INTERRUPTED' && context.live.signal.aborted;
+          const isInterrupted = error instanceof AppError && error.code === 'INTERRUPTED' && live.signal.aborted;
           if (chosen === endpoint || isInterrupted) settle(() => reject(error instanceof Error ? error : new Error(String(error))));
           else if (chosen === undefined) tryNext();
         },

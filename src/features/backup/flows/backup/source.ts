@@ -73,7 +73,7 @@ export function inventorySource(
         quotas: (await users.read()).quotas ?? [],
       })),
     topicConfigs: async (selected) => {
-      const { topics } = withTopicDefaults({ ...metadata, topics: selected }, await readBrokerConfigs(admin, resolved, facts));
+      const { topics } = withTopicDefaults({ ...metadata, topics: selected }, await readBrokerConfigs(admin, resolved, facts, metadata));
       return new Map(topics.map((topic) => [topic.name, { ok: true, value: topic }]));
     },
     clock: systemClock,

@@ -51,7 +51,7 @@ export async function observeTarget(run: Run, features: BackupFeatures): Promise
   if (metadata.brokers.length === 0)
     throw new AppError('NOT_READY', 'No broker is running.', { todo: ['Run "fams-ops provision" first.'] });
   const admin = run.dependencies.createAdmin(resolved, live, DATA_REQUEST_MS, metadata);
-  const configs = await readBrokerConfigs(admin, resolved, facts);
+  const configs = await readBrokerConfigs(admin, resolved, facts, metadata);
   const [{ topicDefaults = new Map<string, ConfigValue>() } = {}] = configs.values();
   const { clock } = run.dependencies;
   const ids = await admin.log.ids();

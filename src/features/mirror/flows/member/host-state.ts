@@ -208,19 +208,16 @@ function credentialStore(context: MemberContext, users: UserAdmin, connect: Conn
         throwIfFailed(await writeFiles(onHost, [{ path: passwordPath, mode: '600', text: password }]));
       }
     },
-    async acceptsPassword(password) {
+    acceptsPassword(password) {
       const running = placedInstancesOf(resolved, KAFKA_COMPONENT).filter(
         (one) => one.running !== null && facts.has(one.instance.host.name),
       );
-      for (const { instance } of running)
-        if (
-          await users.authenticate(instance.host.name, { user: MIRROR_NAME, password }).then(
-            () => true,
-            () => false,
-          )
-        )
-          return true;
-      return false;
+      // All at once, so that a broker that hangs delays no accepted password.
+      const logins = running.map(({ instance }) => users.authenticate(instance.host.name, { user: MIRROR_NAME, password }));
+      return Promise.any(logins).then(
+        () => true,
+        () => false,
+      );
     },
     setPassword: (password) => users.setPassword(MIRROR_NAME, password),
     async removeCredentials() {

@@ -48,8 +48,8 @@ export const pauseOf =
 
 type Admin = KafkaAdmin & { readonly users: UserAdmin; readonly transactions: TransactionAdmin; readonly writeBlock: WriteBlockAdmin };
 
-function adminOf({ resolved, live, dependencies }: MemberContext): Admin {
-  const admin = dependencies.createAdmin(resolved, live, REQUEST_MS);
+function adminOf({ resolved, live, dependencies }: MemberContext, deadlineMs = REQUEST_MS): Admin {
+  const admin = dependencies.createAdmin(resolved, live, deadlineMs);
   const { users, transactions, writeBlock } = admin;
   if (users === null || transactions === null || writeBlock === undefined) throw new Error('a mirror needs Kafka 4');
   return { ...admin, users, transactions, writeBlock };
@@ -158,7 +158,7 @@ export function createPairMember(name: string, context: MemberContext): PairMemb
     observe: (isSelected) => observe(isSelected, admin, connect, context),
     acls: () => admin.users.listAcls(),
     async rejectedPasswords() {
-      const states = await compareSuppliedPasswords(resolved, () => admin.users, context.options.env);
+      const states = await compareSuppliedPasswords(resolved, (deadlineMs) => adminOf(context, deadlineMs).users, context.options.env);
       return [...states].flatMap(([user, { kind }]) => (kind === 'differs' ? [user] : []));
     },
     changeAcls: (create, remove) => changeAcls(name, create, remove, admin, context),

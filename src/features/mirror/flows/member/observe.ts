@@ -41,10 +41,11 @@ export async function observe(
   if (!isRunning(KAFKA_COMPONENT, context))
     throw new AppError('NOT_READY', `No broker of ${cluster.name} is running.`, { todo: [`Run "fams-ops start -i ${cluster.file}".`] });
   const hasWorker = isRunning(CONNECT, context);
+  const reading = admin.metadata();
   const [metadata, ids, configs, acls, security, connectors] = await Promise.all([
-    admin.metadata(),
+    reading,
     admin.log.ids(),
-    readBrokerConfigs(admin, resolved, facts),
+    reading.then((current) => readBrokerConfigs(admin, resolved, facts, current)),
     admin.users.listAcls(),
     admin.users.read(),
     hasWorker ? connect.connectors().catch(() => null) : null,

@@ -6,6 +6,7 @@ import { issueCertificate, createCa } from '../../../../../src/certificates/issu
 import { AppError } from '../../../../../src/errors/app-error.js';
 import { withNodeConnection, withAnyBroker, type AdminContext } from '../../../../../src/kafka/kraft/admin/connections.js';
 import { clusterFor } from '../../../../support/fixtures/facts.js';
+import { startFakeKafka4 } from '../../../../support/fakes/fake-kafka-4.js';
 import { startFakeServer } from '../../../../support/fakes/fake-server.js';
 import { answerVersions } from '../../../../support/fakes/versions-only.js';
 
@@ -36,6 +37,32 @@ it('requests for the active controller do not share a connection with those that
     expect(ports).toEqual([port, port]);
   } finally {
     await server.stop();
+  }
+});
+
+it('waits for a broker that hangs only in the first call of a run', async () => {
+  const broker = await startFakeKafka4({ DescribeQuorum: () => ({ topics: [{ partitions: [{}] }] }) });
+  const hung = await startFakeServer(() => undefined);
+  const dialled: string[] = [];
+  const context: AdminContext = {
+    resolved: clusterFor({ kafka: '4.4.0', hosts: ['127.0.0.1', '127.0.0.2'] }),
+    deadlineMs: 10_000,
+    access: () => Promise.resolve(PLAINTEXT),
+    live: {
+      signal: new AbortController().signal,
+      isReachable: () => true,
+      session: () => expect.fail('no session is needed'),
+      dial: (host) => {
+        dialled.push(host);
+        return (host === '127.0.0.1' ? hung : broker).dial();
+      },
+    },
+  };
+  try {
+    for (let i = 0; i < 3; i += 1) await withAnyBroker(context, () => Promise.resolve());
+    expect(dialled).toEqual(['127.0.0.1', '127.0.0.2']);
+  } finally {
+    await Promise.all([broker.stop(), hung.stop()]);
   }
 });
 
