@@ -85,12 +85,15 @@ function foldSimilarRows(rows: readonly Row[]): readonly Row[] {
 /** Whether the target is an internal topic of Kafka or fams-ops. Only a few targets are listed, so user topics go first. */
 const isInternal = ({ id, target }: CheckReport): boolean => id.startsWith('kafka.') && isInternalTopicName(target);
 
-/** Findings are duplicates if one check gives the same message for two targets, or two checks give one target the same `unknown`. */
-function duplicateKeysOf({ status, id, target, message, causedBy, fix }: CheckReport): readonly string[] {
+/**
+ * Findings are duplicates if one check gives the same message for two targets, or two checks give one target the same `unknown`.
+ * Only the first remedy is shown, and that of an application does not help a broker, so the tiers stay apart.
+ */
+function duplicateKeysOf({ status, id, target, message, causedBy, fix, tier }: CheckReport): readonly string[] {
   const sameTarget = status === 'unknown' ? [JSON.stringify(['target', target, message])] : [];
   if (id === SSH_CHECK) return sameTarget;
   if (causedBy !== undefined && status === 'crit') return [JSON.stringify(['consequence', id, fix])];
-  return [JSON.stringify(['check', status, id, message]), ...sameTarget];
+  return [JSON.stringify(['check', status, id, message, tier]), ...sameTarget];
 }
 
 function consequencesText(consequences: readonly CheckReport[]): string {

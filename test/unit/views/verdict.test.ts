@@ -138,6 +138,14 @@ describe('grouping', () => {
     ]);
   });
 
+  it('prints the remedy for a stopped broker also if an application is stopped', () => {
+    const checks = [
+      report('warn', 'host.service', 'n2/app-api', 'is stopped', remedy`Run ${ops.start('app-api')}.`),
+      report('warn', 'host.service', 'n2/kafka', 'is stopped', remedy`Run ${ops.start('kafka')}.`),
+    ];
+    expect(verdictText(healthVerdictOf(checks), '', false, { columns: 0 })).toContain('do: Run "fams-ops start kafka".');
+  });
+
   it('does not merge different findings', () => {
     expect(
       mergeFindings([report('warn', 'a.b', 'n1', 'x'), report('crit', 'a.b', 'n2', 'x'), report('warn', 'a.c', 'n1', 'x')]),
