@@ -42,7 +42,9 @@ export default class ClientConfig extends BaseCommand<typeof ClientConfig, Clien
     const format = CLIENT_FORMATS.find((name) => name === flags.format) ?? 'java';
     if (user === null && !isJsonFormat(format) && (flags.format !== undefined || output !== null))
       throw new AppError('USAGE', `${flags.format === undefined ? '--output' : `--format ${format}`} requires --user.`, {
-        todo: ['Add --user NAME, or omit the flag to print the settings that all clients share.'],
+        todo: [
+          'Add --user NAME. For a cluster without users, such as Kafka 0.8, omit the flag to print the settings that all clients share.',
+        ],
       });
     return clientConfig({ ...flow, user, format, output, newPassword, keepPassword: flags['keep-password'] });
   }
