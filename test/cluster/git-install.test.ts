@@ -74,6 +74,8 @@ describeCluster('npm install', { hosts: 3, deploy: 'nothing', needs }, ({ bed, f
     monitor.heartbeats = 0;
     const loop = installed.spawn('monitor', 'run');
     loop.stderr.resume();
+    // destroy must forget the cluster in the state directory that launch has used, not in the monitor's.
+    installed.env = MONITOR_URLS;
     await monitor.waitForJob(directory);
     monitor.take();
     await installed.succeed('destroy', '--data', '--confirm', 'fams');
