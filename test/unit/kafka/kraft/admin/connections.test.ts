@@ -1,7 +1,7 @@
 // Admin connections: which requests share one, and which port is dialled.
 // @module-tag mvn
 import { TLSSocket } from 'node:tls';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { issueCertificate, createCa } from '../../../../../src/certificates/issue.js';
 import { AppError } from '../../../../../src/errors/app-error.js';
 import { withNodeConnection, withAnyBroker, type AdminContext } from '../../../../../src/kafka/kraft/admin/connections.js';
@@ -44,10 +44,12 @@ it('waits for a broker that hangs only in the first call of a run', async () => 
   const broker = await startFakeKafka4({ DescribeQuorum: () => ({ topics: [{ partitions: [{}] }] }) });
   const hung = await startFakeServer(() => undefined);
   const dialled: string[] = [];
+  // Each attempt asks for the credentials, also one that reuses a connection.
+  const access = vi.fn(() => Promise.resolve(PLAINTEXT));
   const context: AdminContext = {
     resolved: clusterFor({ kafka: '4.4.0', hosts: ['127.0.0.1', '127.0.0.2'] }),
     deadlineMs: 10_000,
-    access: () => Promise.resolve(PLAINTEXT),
+    access,
     live: {
       signal: new AbortController().signal,
       isReachable: () => true,
@@ -61,6 +63,7 @@ it('waits for a broker that hangs only in the first call of a run', async () => 
   try {
     for (let i = 0; i < 3; i += 1) await withAnyBroker(context, () => Promise.resolve());
     expect(dialled).toEqual(['127.0.0.1', '127.0.0.2']);
+    expect(access).toHaveBeenCalledTimes(2 + 1 + 1);
   } finally {
     await Promise.all([broker.stop(), hung.stop()]);
   }
