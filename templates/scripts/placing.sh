@@ -40,8 +40,8 @@ sum() {
   sum=${sum%% *}
 }
 
-# flush FILE: syncs FILE to disk before it is renamed. Skipped if `sync` is too old to accept a file, because it would flush everything.
+# flush FILE...: syncs each file to disk before it is renamed. Skipped if `sync` is too old to accept a file, because it would flush everything.
 case $(sync --help 2>&1) in
-  *FILE*) flush() { sync "$1" 2>/dev/null || :; } ;;
+  *FILE*) flush() { sync "$@" 2>/dev/null || :; } ;;
   *) flush() { :; } ;;
 esac

@@ -44,15 +44,26 @@ export interface FileToWrite {
 type AnyFile = Omit<FileToWrite, 'text'> & { readonly text: string | Buffer };
 
 const WRITE_MS = 60_000;
+const PER_FILE_MS = 1000;
 
-/** Writes the files in order, as a single action. */
-export async function writeFiles(context: ExecutorContext, files: readonly AnyFile[]): Promise<ExecutorResult> {
-  const results = await runBatchScript(context, {
-    scripts: ['placing', 'file'],
-    args: files.flatMap(({ path, mode, text }) => [path, mode, sha256(text), Buffer.from(text).toString('base64')]),
-    deadlineMs: WRITE_MS,
+/** ASCII for `printf %b`, which a shell decodes without starting a process. */
+const escapeForPrintf = (text: string | Buffer): string =>
+  Buffer.from(text)
+    .toString('latin1')
+    .replace(/[^\n -[\]-~]/g, (byte) => `\\0${byte.charCodeAt(0).toString(8).padStart(3, '0')}`);
+
+/** Writes the files in order, up to the first that fails. */
+export const writeEachFile = (context: ExecutorContext, files: readonly AnyFile[]): Promise<readonly ExecutorResult[]> =>
+  runBatchScript(context, {
+    scripts: ['file'],
+    args: files.flatMap(({ path, mode, text }) => [path, mode, sha256(text), escapeForPrintf(text)]),
+    deadlineMs: WRITE_MS + PER_FILE_MS * files.length,
     steps: files.map(({ path }) => `write ${path}`),
   });
+
+/** As a single action. */
+export async function writeFiles(context: ExecutorContext, files: readonly AnyFile[]): Promise<ExecutorResult> {
+  const results = await writeEachFile(context, files);
   return results.find(({ result }) => result === 'failed') ?? { result: 'changed' };
 }
 

@@ -8,9 +8,7 @@ import { loadRemoteScript } from '../../hosts/session/scripts.js';
 import { caKeyFilesOf, type PlannedSecret } from '../../model/membership.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { sha256 } from '../../util/sha256.js';
-import { runScriptStep } from './script-results.js';
-
-const WRITE_MS = 60_000;
+import { writeEachFile } from './script-results.js';
 
 export const secretExecutor = sequentialExecutor<'secret'>(write);
 
@@ -22,11 +20,8 @@ async function write({ path, sha256 }: ActionOfKind<'secret'>, context: ClusterE
     throw new AppError('COMMAND_FAILED', 'No reachable host has the cluster secret.', {
       todo: ['Run "fams-ops launch" again, or generate a new secret for all hosts with "fams-ops launch --new-secret".'],
     });
-  return runScriptStep(context, `write ${path}`, {
-    scripts: ['placing', 'file'],
-    args: [path, '600', sha256, Buffer.from(text).toString('base64')],
-    deadlineMs: WRITE_MS,
-  });
+  const [written = { result: 'not-run' }] = await writeEachFile(context, [{ path, mode: '600', text }]);
+  return written;
 }
 
 const READ_MS = 20_000;

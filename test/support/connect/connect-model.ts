@@ -16,6 +16,7 @@ import { instantClock } from '../fakes/instant-clock.js';
 import { CONNECT, CONNECT_EXTENSION } from '../../../src/features/connect/model/names.js';
 import { planConnectors } from '../../../src/features/connect/plan/connectors.js';
 import type { Connector, ConnectorConfig, ConnectorTargetState } from '../../../src/features/connect/model/settings.js';
+import { fileTextOf } from '../fakes/file-script.js';
 
 export const WORKERS = ['a.test', 'b.test'] as const;
 
@@ -165,7 +166,7 @@ export class ConnectModel {
 
   private contextOf(host: string, resolved: ResolvedCluster): ClusterExecutorContext {
     const run: HostSession['run'] = async (_script, [path = '', , , content = '']) => {
-      await this.change(() => this.secrets.get(host)?.set(basename(path), Buffer.from(content, 'base64').toString()));
+      await this.change(() => this.secrets.get(host)?.set(basename(path), fileTextOf(content)));
       return { kind: 'exit', code: 0, stdout: 'changed\n', stderr: '', truncated: false };
     };
     const session: HostSession = { host, label: host, lost: undefined, run, put: unused, follow: unused, dial: unused, close: unused };

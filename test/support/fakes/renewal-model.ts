@@ -26,6 +26,7 @@ import { resolvedFor } from '../fixtures/cluster.js';
 import { fileOf, freshHost } from '../fixtures/facts.js';
 import { instantClock } from './instant-clock.js';
 import { kraftFacts } from '../fixtures/kraft-facts.js';
+import { fileTextOf } from './file-script.js';
 
 export const HOSTS = ['a.test', 'b.test', 'c.test'] as const;
 export const CONF = '/home/fams/.fams-ops/fams/conf';
@@ -155,7 +156,7 @@ export class RenewalModel {
       if (args.length === 1) return printed(broker.files.get(args[0] ?? '') ?? '');
       for (let i = 0; i < args.length; i += 4) {
         this.step();
-        broker.files.set(args[i] ?? '', Buffer.from(args[i + 3] ?? '', 'base64').toString());
+        broker.files.set(args[i] ?? '', fileTextOf(args[i + 3] ?? ''));
       }
       return printed('changed\n'.repeat(args.length / 4));
     };

@@ -73,7 +73,7 @@ test('files', async () => {
   const kills = await killEverywhere(before, (context, home) =>
     hostActionExecutors.file.run([file(join(home, 'old'), 'new', 0o600), file(join(home, 'fresh'), 'x'.repeat(9000))], context),
   );
-  expect(kills).toBeGreaterThanOrEqual(12);
+  expect(kills).toBeGreaterThanOrEqual(8);
 });
 
 test('identities', async () => {

@@ -2,9 +2,11 @@
 // @module-tag linux
 import { chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, test } from 'vitest';
 import type { ExecutorResult, ExecutorContext } from '../../../src/apply/executors/executor.js';
 import { hostActionExecutors } from '../../../src/apply/executors/executors.js';
+import { writeFiles } from '../../../src/apply/executors/script-results.js';
 import { BASE_DIR_ENTRY_PATTERN } from '../../../src/service-files/paths.js';
 import type { AppError } from '../../../src/errors/app-error.js';
 import { gatherFacts } from '../../../src/hosts/facts/gather.js';
@@ -82,6 +84,24 @@ describe.each(SHELLS)('%s', (shell) => {
     expect(errorOf(done)).toMatchObject({ code: 'COMMAND_FAILED', message: expect.stringContaining('folder is a directory') as string });
     const [missing] = await hostActionExecutors.file.run([file(join(at.home, 'none', 'x'), 'x')], contextOf(at));
     expect(errorOf(missing).message).toContain(`directory ${at.home}/none does not exist`);
+  });
+
+  test('files: writes those before a failure, and leaves nothing of the others', { timeout: LONG }, async () => {
+    const at = host();
+    writeFileSync(join(at.home, 'same'), 'same', { mode: 0o600 });
+    const actions = ['back\\slash', 'same', 'new\nline', 'none/x', 'later'].map((name) => file(join(at.home, name), name, 0o600));
+    const done = await hostActionExecutors.file.run(actions, contextOf(at));
+    expect(done.map(({ result }) => result)).toEqual(['changed', 'ok', 'changed', 'failed', 'not-run']);
+    expect(treeOf(at.home)).toEqual({ 'back\\slash': '600 back\\slash', same: '600 same', 'new\nline': '600 new\nline' });
+  });
+
+  test('files: keeps every byte', { timeout: LONG }, async () => {
+    const at = host();
+    const tricky = fc.constantFrom(...Buffer.from('\\\0c07%n\n'));
+    const texts = await fc.sample(fc.array(fc.oneof(tricky, fc.nat(255)), { size: 'medium' }), { seed: 1, numRuns: 40 });
+    const files = texts.map((bytes, i) => ({ path: join(at.home, String(i)), mode: '600', text: Buffer.from(bytes) }));
+    expect(await writeFiles(contextOf(at), files)).toEqual(CHANGED);
+    for (const { path, text } of files) expect(readFileSync(path)).toEqual(text);
   });
 
   test('files: replaces a symlink, not its target', { timeout: LONG }, async () => {
