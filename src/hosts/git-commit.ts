@@ -1,9 +1,8 @@
 // Asks the local git which commit some files come from, and whether the checkout has another commit.
 import { realpath, stat } from 'node:fs/promises';
 import { dirname, relative } from 'node:path';
-import { ExecaError } from 'execa';
 import type { CodeCheckout } from '../model/code-checkout.js';
-import { failureOf, git, type GitFailure } from './git-history.js';
+import { failureOf, git, hasExitedWith, type GitFailure } from './git-process.js';
 
 /**
  * @param main selects the repository; those of `others` that are outside it do not count
@@ -40,7 +39,7 @@ async function locate(commit: string, top: string): Promise<CodeCheckout['deploy
       await git(top, args);
       return true;
     } catch (error) {
-      if (error instanceof ExecaError && error.exitCode === 1) return false;
+      if (hasExitedWith(1, error)) return false;
       throw error;
     }
   };

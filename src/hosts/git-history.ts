@@ -1,13 +1,11 @@
 // Reads the committed versions of files from the local git.
 import { realpath, stat } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
-import { execa, ExecaError } from 'execa';
 import { compileGlob, type FileSelection } from '../util/file-pattern.js';
+import { failureOf, git, type GitFailure } from './git-process.js';
 
-const GIT_TIMEOUT_MS = 20_000;
 /** A checkout that is this many edits ahead of the cluster counts as not having its inventory. */
 const MAX_COMMITS = 100;
-const MAX_BYTES = 256 << 20;
 const ID_LENGTH = 12;
 
 export interface FileCommit {
@@ -32,43 +30,12 @@ export interface FileHistory {
   readonly behind: readonly string[];
 }
 
-/** Git cannot read the repository, for example because another user owns it. */
-export interface GitFailure {
-  readonly failure: string;
-}
-
-export async function git(cwd: string, args: readonly string[], input = ''): Promise<Buffer> {
-  // A repository's own config can name programs for git to run. A partial clone must not wait for a password.
-  const safe = ['-c', 'core.fsmonitor=', '-c', 'log.showSignature=false', '-c', 'log.follow=false', '--literal-pathspecs'];
-  const env = { GIT_TERMINAL_PROMPT: '0', LC_ALL: 'C' };
-  const { stdout } = await execa('git', [...safe, ...args], {
-    cwd,
-    env,
-    input,
-    encoding: 'buffer',
-    stripFinalNewline: false,
-    timeout: GIT_TIMEOUT_MS,
-    maxBuffer: MAX_BYTES,
-  });
-  return Buffer.from(stdout);
-}
-
 /**
  * Follows renames of `path`. A commit that changes only one of `companions`, which have real paths, counts too.
  * @returns null if the file is in no repository with commits, or if git is missing
  */
 export const readFileHistory = (path: string, companions: FileSelection): Promise<FileHistory | GitFailure | null> =>
   historyOf(path, companions).catch(failureOf);
-
-/** Git has the same exit code for all fatal errors, so only its text tells them apart. */
-export function failureOf(error: unknown): GitFailure | null {
-  if (!(error instanceof ExecaError)) return null;
-  if (error.timedOut) return { failure: `no answer within ${GIT_TIMEOUT_MS / 1000} s` };
-  if (error.isMaxBuffer) return { failure: `it exceeds ${MAX_BYTES >> 20} MiB` };
-  const stderr: unknown = error.stderr;
-  const [, failure] = /^fatal: (.*)/m.exec(stderr instanceof Uint8Array ? Buffer.from(stderr).toString() : '') ?? [];
-  return failure === undefined || /^not a git repository|^ambiguous argument 'HEAD'/i.test(failure) ? null : { failure };
-}
 
 async function historyOf(path: string, selection: FileSelection): Promise<FileHistory> {
   const file = await realpath(path);

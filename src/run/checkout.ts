@@ -12,7 +12,7 @@ import type { Checkout, InventoryCommit } from '../plan/inventory-standing.js';
 import { componentSpecs, componentSpecsFor } from '../registry/specs.js';
 import { sha256 } from '../util/sha256.js';
 import { hasCertificateUsers } from '../model/queries/users.js';
-import type { CommittedInventory } from './inventory-history.js';
+import { readInventoryHistory, type CommittedInventory } from './inventory-history.js';
 
 const CI_VARIABLES = ['CI', 'GITHUB_ACTIONS', 'JENKINS_URL', 'TF_BUILD'];
 
@@ -36,8 +36,6 @@ export function readCheckout(resolved: ResolvedCluster, env: NodeJS.ProcessEnv):
 
 async function checkoutOf(resolved: ResolvedCluster, env: NodeJS.ProcessEnv): Promise<Checkout> {
   const id = await checkoutIdOf(resolved.cluster.file);
-  // Loaded on demand, because it needs execa.
-  const { readInventoryHistory } = await import('./inventory-history.js');
   const history = await readInventoryHistory(resolved.cluster);
   if (history !== null && 'failure' in history) return { id, git: null, gitFailure: history.failure };
   const [newest, ...older] = (history?.commits ?? []).map((one) => inventoryCommitOf(one, resolved));

@@ -2,7 +2,8 @@
 import { realpath } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
-import { readFileHistory, type FileCommit, type FileHistory, type GitFailure } from '../hosts/git-history.js';
+import { readFileHistory, type FileCommit, type FileHistory } from '../hosts/git-history.js';
+import type { GitFailure } from '../hosts/git-process.js';
 import { followIncludes, singleFile, type IncludeReader, type InventoryFiles } from '../inventory/include/files.js';
 import { DISK_READER } from '../inventory/load.js';
 import type { YamlSource } from '../inventory/text/source.js';

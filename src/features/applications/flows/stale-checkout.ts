@@ -1,5 +1,6 @@
 // Has `launch` ask before a stale checkout undoes a deployment, and record where the code that it installs comes from.
 import { basename, dirname, join } from 'node:path';
+import { readCodeCheckout } from '../../../hosts/git-commit.js';
 import type { Cluster } from '../../../model/cluster.js';
 import type { SoftwareInstallPaths } from '../../../model/component.js';
 import type { ObservedCluster } from '../../../model/resolved.js';
@@ -79,8 +80,6 @@ async function judgeCode(
   { options, dependencies }: Operator,
 ): Promise<{ readonly origin: CodeOrigin; readonly standing: CodeStanding }> {
   const { name, program } = deployed.application;
-  // Loaded on demand, because it needs execa.
-  const { readCodeCheckout } = await import('../../../hosts/git-commit.js');
   const read = await readCodeCheckout(program.main.path, await sourcePathsOf(deployed, cluster), last?.git?.commit);
   const git = read === null || 'failure' in read ? null : read;
   const { user, machine } = await dependencies.holder('launch');
