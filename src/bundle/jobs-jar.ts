@@ -45,10 +45,12 @@ export const sparkJobsSource = (module: SparkJobsModule, jobsDir = JOBS_DIR): So
  * modified jar by the listing that it recorded when it unpacked the archive. `obtain` throws like obtainJobsJar.
  */
 export function moduleSource(module: JavaModule, release: SoftwareSource['release'], jobsDir = JOBS_DIR): SoftwareSource {
-  const identity = (): SoftwareArchiveIdentity => ({ ...release, digest: digestOfSources(module, jobsDir) });
+  let digest: string | undefined;
+  // A run asks each time that it observes the hosts.
+  const identity = (): SoftwareArchiveIdentity => ({ ...release, digest: (digest ??= digestOfSources(module, jobsDir)) });
   return {
     release,
-    obtain: async (options) => packJar(await obtainJobsJar(options, module, jobsDir), identity(), options),
+    obtain: async (options) => packJar(await jarOfSources(identity().digest, options, module, jobsDir), identity(), options),
     identify: () => Promise.resolve(identity()),
   };
 }
@@ -75,8 +77,10 @@ async function packJar({ path }: JobsJar, identity: SoftwareArchiveIdentity, opt
 }
 
 /** @throws AppError BUNDLE_MISSING if the jar is missing or stale and cannot be built */
-export async function obtainJobsJar(options: ObtainBundleOptions, module: JavaModule = 'spark-1.3', jobsDir = JOBS_DIR): Promise<JobsJar> {
-  const sources = digestOfSources(module, jobsDir);
+export const obtainJobsJar = async (options: ObtainBundleOptions, module: JavaModule = 'spark-1.3', jobsDir = JOBS_DIR): Promise<JobsJar> =>
+  jarOfSources(digestOfSources(module, jobsDir), options, module, jobsDir);
+
+async function jarOfSources(sources: string, options: ObtainBundleOptions, module: JavaModule, jobsDir: string): Promise<JobsJar> {
   const path = jarPathOf(module, jobsDir, sources, options.cacheDir);
   const existing = (await findJar(packagedJarPath(module, jobsDir), sources)) ?? (await findJar(path, sources));
   if (existing !== null) return existing;
