@@ -23,7 +23,8 @@ receive() {
   trap 'exit 4' HUP INT TERM PIPE
 
   "$@" >"$part" || refuse "$part could not be written"
-  sum=$(sha256sum <"$part") || refuse "$part could not be read back"
+  # OpenSSL uses the CPU's SHA instructions, and is then five times faster than the sha256sum of Debian 12.
+  sum=$(openssl dgst -sha256 -r <"$part" 2>/dev/null) || sum=$(sha256sum <"$part") || refuse "$part could not be read back"
   if [ "${sum%% *}" != "$sha256" ]; then
     echo "received $(wc -c <"$part") bytes with SHA-256 ${sum%% *}" >&2
     exit 3
