@@ -1,5 +1,5 @@
 // Runs the local git. Every `provision` and `launch` does, and loading execa would take longer than git's answer.
-import { execFile, type ExecFileException } from 'node:child_process';
+import { execFile, type ExecException } from 'node:child_process';
 
 const GIT_TIMEOUT_MS = 20_000;
 const MAX_BYTES = 256 << 20;
@@ -11,10 +11,10 @@ export interface GitFailure {
 
 class GitError extends Error {
   /** The exit code, or the code of Node's error. */
-  readonly code: ExecFileException['code'];
+  readonly code: ExecException['code'];
   readonly wasKilled: boolean;
 
-  constructor({ code, killed }: ExecFileException, stderr: Buffer) {
+  constructor({ code, killed }: ExecException, stderr: Buffer) {
     super(stderr.toString());
     this.code = code;
     this.wasKilled = killed === true;
