@@ -12,7 +12,7 @@ import { printFigures, runInterleaved, type Contender } from './figures.js';
 import { withOpenSsh, assertExitCode } from './fresh-hosts.js';
 
 const ROUNDS = Number(process.env['FAMS_OPS_BENCH_ROUNDS'] ?? 3);
-const RECORDS = Number(process.env['FAMS_OPS_BENCH_GB'] ?? 2) * 5e6;
+const RECORDS = Number(process.env['FAMS_OPS_BENCH_GB'] ?? 1) * 5e6;
 const PARTITIONS = Number(process.env['FAMS_OPS_BENCH_PARTITIONS'] ?? 6);
 const SINGLE_RECORDS = 3000;
 const HOSTS = [1, 2, 3];
