@@ -16,8 +16,6 @@ interface UploadSession {
 
 /** Exit code of `templates/scripts/receive.sh`. */
 const EXIT_CHECKSUM_MISMATCH = 3;
-/** Progress is counted by chunk, so even a link of 64 kbit/s must carry one within the inactivity timeout. */
-const CHUNK_BYTES = 256 << 10;
 
 /** `deadlineMs` is an inactivity timeout. @throws AppError UPLOAD_FAILED, HOST_LOST or INTERRUPTED, leaving `to` unchanged */
 export async function uploadFile(session: UploadSession, from: string, to: string, options: FileUploadOptions): Promise<void> {
@@ -33,7 +31,7 @@ export async function uploadFile(session: UploadSession, from: string, to: strin
       signal,
       onOutput: (_stream, bytes) => stderr.add(bytes),
       onBegin: (stdin, execution) => {
-        source = createReadStream(from, { highWaterMark: CHUNK_BYTES });
+        source = createReadStream(from);
         source.on('error', (error) => (failure = error));
         send(source, stdin, (sent) => {
           execution.resetTimeout();
