@@ -1,4 +1,5 @@
 // A plain program that counts in files, through restores and failovers. kcat judges the totals that it writes.
+import { cp } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, expect, it } from 'vitest';
@@ -131,6 +132,10 @@ describeCluster('the files of a plain program', options, ({ bed }) => {
     await east.fams.succeed('topics', 'delete', 'orders', '--confirm', 'orders');
     const restore = ['restore', dir, '--topics', 'orders', '--yes'] as const;
     expect((await east.fams.fail(5, 'RISK_REFUSED', ...restore)).todo.join()).toContain('add --applications counter');
+    await cp(dir, `${dir}-partial`, { recursive: true, filter: (path) => path !== join(dir, 'applications') });
+    const partial = ['restore', `${dir}-partial`, '--topics', 'orders', '--plan'] as const;
+    expect((await east.fams.fail(5, 'RISK_REFUSED', ...partial)).what).toContain('lacks the files of application counter');
+    await east.fams.succeed(...partial, '--allow', 'data-loss');
     await east.fams.succeed(...restore, '--applications', 'counter');
     await launch(east);
     await expectExactTotal(east);
@@ -199,6 +204,25 @@ describeCluster(
       await fams.succeed('restore', backup, '--yes');
       await fams.succeed('launch');
       expect(await faults.run(1, ['cat', `${BASE}/checkpoints/job/runs`])).toMatch(/^run\nrun\n?$/);
+    });
+
+    it('are missed after a restore if they were beside its code', async () => {
+      const { bed, fams } = cluster;
+      const backup = join(bed.home, 'partial');
+      writeBesideInventory(fams, 'tally/run.sh', 'while :; do echo . >>"$(dirname "$(readlink -f "$0")")/tally.db"; sleep 1; done\n');
+      await fams.writeInventory({ applications: [{ name: 'tally', type: 'command', file: 'tally', command: ['sh', 'run.sh'] }] });
+      await fams.succeed('launch', '--yes');
+      await expect.poll(async () => (await fams.run('backup', backup)).result.missing.join(), POLL).toContain('tally.db');
+      await fams.succeed('destroy', '--data', '--confirm', 'fams');
+      await fams.succeed('provision');
+      await fams.exitWith(3, 'restore', backup, '--yes');
+      expect((await fams.fail(1, 'NOT_READY', 'launch')).todo.join()).toContain('restore DIR --applications tally');
+      expect((await fams.run('verify', '--only', 'application')).code).not.toBe(0);
+      const restore = ['restore', backup, '--applications', 'tally', '--yes'] as const;
+      expect((await fams.fail(5, 'RISK_REFUSED', ...restore)).what).toContain('lacks tally.db from beside its code');
+      await fams.succeed(...restore, '--allow', 'data-loss');
+      await fams.succeed('launch');
+      await fams.succeed('verify', '--only', 'application');
     });
   },
 );

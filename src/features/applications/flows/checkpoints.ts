@@ -137,7 +137,7 @@ function programOf(subject: Subject, current: Host, next: Host): PlainProgram {
   const state = parseApplicationState(textOnHost(observed.facts.get(current.name), paths.state) ?? '');
   return {
     hasWritten: stampOn(current, application.name, cluster, observed.facts) !== null || state?.written?.work !== undefined,
-    uncopied: state?.written?.elsewhere ?? state?.written?.code,
+    besideCode: state?.written?.code,
     elsewhere: state?.written?.elsewhere,
     access: groupAccessOf(application, cluster, current, observed.facts),
     current: programSiteOf(subject, current),

@@ -12,6 +12,8 @@ export const programDescriptionSchema = z.object({
   host: z.string().optional(),
   /** A file of the program that the archive lacks. */
   elsewhere: z.string().optional(),
+  /** Other parts of its state that the archive lacks, in words. */
+  unsaved: z.array(z.string()).readonly().optional(),
   groups: z.array(savedProgramGroupSchema).readonly(),
 });
 
@@ -58,8 +60,8 @@ export interface ProgramSite {
 export interface PlainProgram {
   /** As far as the launcher has reported. */
   readonly hasWritten: boolean;
-  /** Names of files that it has written where they are not copied. */
-  readonly uncopied?: string | undefined;
+  /** Names of files that it has written beside its code, where they are not copied. */
+  readonly besideCode?: string | undefined;
   /** The path of one outside its directories. */
   readonly elsewhere?: string | undefined;
   readonly access: GroupAccess;
@@ -97,6 +99,17 @@ const storesIn = (files: FileListing['files'], caches: readonly string[]): Progr
 /** No copy of their files is made, and nothing else can bring them back. */
 export const storesWithoutChangelog = ({ stores }: ProgramFiles, hasTopic: (name: string) => boolean): readonly string[] =>
   stores.filter(({ changelog }) => !hasTopic(changelog)).map(({ name }) => name);
+
+/** The parts of its state that no copy has, apart from a file elsewhere. */
+export const unsavedStateOf = (
+  { besideCode }: PlainProgram,
+  files: ProgramFiles,
+  hasTopic: (name: string) => boolean,
+): readonly string[] => [
+  ...storesWithoutChangelog(files, hasTopic).map((store) => `its store ${store}`),
+  ...files.links.map((link) => `the files behind its link ${link}`),
+  ...(besideCode === undefined ? [] : [`${besideCode} from beside its code`]),
+];
 
 const isOfLauncher = (path: string): boolean => path === `checkpoint/./${RECORD_FILE}` || path.startsWith('checkpoint/./.fams-ops-');
 

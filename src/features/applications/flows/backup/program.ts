@@ -8,6 +8,7 @@ import {
   cachedGroupsOf,
   classifyFiles,
   storesWithoutChangelog,
+  unsavedStateOf,
   type PlainProgram,
   type ProgramDescription,
 } from '../../model/program-state.js';
@@ -35,8 +36,9 @@ export async function planProgramBackup(
   );
   const missing = [...missingLinks, ...missingStores];
   const { elsewhere } = program;
+  const unsaved = unsavedStateOf(program, files, (topic) => topics.has(topic));
   // An entry without files still tells a restore to hold the program.
-  if (!files.hasState && elsewhere === undefined) return { ...skipped(), missing };
+  if (!files.hasState && elsewhere === undefined && unsaved.length === 0) return { ...skipped(), missing };
   const readGroups = async (): Promise<readonly SavedProgramGroup[]> => {
     const { groups, missing: unlisted } = await kafka.groups();
     const own = groups.filter((group) => matchesAnyPattern(group.name, program.access.patterns));
@@ -53,7 +55,13 @@ export async function planProgramBackup(
   return {
     read: (isKnown) => ({
       files: program.current.copy(files, whilePaused, isKnown),
-      description: (): ProgramDescription => ({ kind: 'program', host: current.host, groups, elsewhere }),
+      description: (): ProgramDescription => ({
+        kind: 'program',
+        host: current.host,
+        groups,
+        elsewhere,
+        ...(unsaved.length > 0 && { unsaved }),
+      }),
     }),
     notes: [],
     missing,

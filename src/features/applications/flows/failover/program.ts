@@ -106,7 +106,7 @@ export class ProgramCarrier implements Carrier {
     if (files.links.length > 0) return { kind: 'stay', reason: `${source.current.location}/${files.links[0] ?? ''} links to other files` };
     const [unlogged] = storesWithoutChangelog(files, (topic) => handover.primary.topicNames.includes(topic));
     if (unlogged !== undefined) return { kind: 'stay', reason: `its store ${unlogged} has no changelog topic` };
-    const { uncopied } = source.program;
+    const uncopied = source.program.elsewhere ?? source.program.besideCode;
     if (uncopied !== undefined)
       return { kind: 'stay', reason: `it has written ${uncopied}, outside FAMS_OPS_CHECKPOINT and its working directory` };
     if (!files.hasState) {

@@ -47,3 +47,16 @@ export const newerFilesError = (name: string, inputs: readonly string[], { isWho
       ],
     },
   );
+
+/** Like `newerFilesError`, if the backup has no state to go back to. */
+export const unsavedFilesError = (name: string, inputs: readonly string[]): AppError =>
+  new AppError(
+    'RISK_REFUSED',
+    `The backup lacks the files of application ${name}. Those that it has now do not fit the offsets that it would get in ${formatList(inputs)}, so it could count records twice. Nothing was changed.`,
+    { todo: ['To keep its files, as for a program that recognizes repeated records, add --allow data-loss.'] },
+  );
+
+export const partialStateError = (name: string, unsaved: readonly string[]): AppError =>
+  new AppError('RISK_REFUSED', `The backup of application ${name} lacks ${formatList(unsaved)}. Nothing was changed.`, {
+    todo: ['To restore the rest of its state, and let it continue without that, add --allow data-loss.'],
+  });
