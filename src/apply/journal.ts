@@ -50,6 +50,8 @@ function bestEffort(file: number, warn: (why: string) => void): Pick<RunJournal,
   };
   return {
     sink: (event) => {
+      // An upload reports its progress sixteen times per megabyte.
+      if (event.kind === 'bytes' && event.sent < event.total) return;
       if (!broken) attempt(() => void writeSync(file, formatEvent(event)));
     },
     close: () => attempt(() => closeSync(file)),

@@ -16,6 +16,10 @@ interface UploadSession {
 
 /** Exit code of `templates/scripts/receive.sh`. */
 const EXIT_CHECKSUM_MISMATCH = 3;
+/** Each read costs a switch of threads. */
+const READ_BYTES = 1 << 20;
+/** Only a completed write counts as progress, so it must take less than the timeout on the slowest link. */
+const WRITE_BYTES = 1 << 16;
 
 /** `deadlineMs` is an inactivity timeout. @throws AppError UPLOAD_FAILED, HOST_LOST or INTERRUPTED, leaving `to` unchanged */
 export async function uploadFile(session: UploadSession, from: string, to: string, options: FileUploadOptions): Promise<void> {
@@ -31,7 +35,7 @@ export async function uploadFile(session: UploadSession, from: string, to: strin
       signal,
       onOutput: (_stream, bytes) => stderr.add(bytes),
       onBegin: (stdin, execution) => {
-        source = createReadStream(from);
+        source = createReadStream(from, { highWaterMark: READ_BYTES });
         source.on('error', (error) => (failure = error));
         send(source, stdin, (sent) => {
           execution.resetTimeout();
@@ -57,12 +61,12 @@ async function requireReadable(host: string, from: string, to: string): Promise<
 /** Writes with backpressure. Closes stdin at the end of the file or on a read error. */
 function send(source: ReadStream, stdin: Writable, onSent: (bytes: number) => void): void {
   let sent = 0;
-  source.on('data', (chunk) => {
-    const more = stdin.write(chunk, () => {
-      sent += chunk.length;
-      onSent(sent);
-    });
-    if (!more) source.pause();
+  source.on('data', (bytes: Buffer) => {
+    for (let at = 0; at < bytes.length; at += WRITE_BYTES) {
+      const part = bytes.subarray(at, at + WRITE_BYTES);
+      const more = stdin.write(part, () => onSent((sent += part.length)));
+      if (!more) source.pause();
+    }
   });
   stdin.on('drain', () => source.resume());
   source.on('close', () => stdin.end());

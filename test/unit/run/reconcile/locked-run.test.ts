@@ -2,6 +2,7 @@
 // @module-tag linux
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { openJournal } from '../../../../src/apply/journal.js';
 import { AppError } from '../../../../src/errors/app-error.js';
 import { withClusterLock } from '../../../../src/run/reconcile/locked-run.js';
 import { SKIP_UNREACHABLE } from '../../../../src/run/connections.js';
@@ -25,4 +26,12 @@ it('reports a run aborted by a signal as interrupted, both to the user and in th
   expect(outcome.code).toBe('INTERRUPTED');
   const [, journal = ''] = /^Journal of this run: (.*)$/.exec(outcome.todo.at(-1) ?? '') ?? [];
   expect(readFileSync(journal, 'utf8').trim().split('\n').at(-1)).toContain('"exitCode":130');
+});
+
+it('has one line in the journal for an upload', async () => {
+  const { dir } = await localCluster();
+  const journal = openJournal('shop', 'provision', { XDG_STATE_HOME: dir }, () => undefined);
+  for (const sent of [1, 2, 3]) journal.sink({ kind: 'bytes', host: 'a', what: 'kafka', sent, total: 3 });
+  journal.close();
+  expect(readFileSync(journal.path ?? '', 'utf8').match(/"sent":\d+/g)).toEqual(['"sent":3']);
 });
