@@ -48,9 +48,11 @@ export function moduleSource(module: JavaModule, release: SoftwareSource['releas
   let digest: string | undefined;
   // A run asks each time that it observes the hosts.
   const identity = (): SoftwareArchiveIdentity => ({ ...release, digest: (digest ??= digestOfSources(module, jobsDir)) });
+  const obtainJar = (options: ObtainBundleOptions): Promise<JobsJar> => jarOfSources(identity().digest, options, module, jobsDir);
   return {
     release,
-    obtain: async (options) => packJar(await jarOfSources(identity().digest, options, module, jobsDir), identity(), options),
+    obtain: async (options) => packJar(await obtainJar(options), identity(), options),
+    requireAvailable: obtainJar,
     identify: () => Promise.resolve(identity()),
   };
 }

@@ -63,6 +63,8 @@ export interface SoftwareSource {
   readonly libraries?: () => Promise<readonly Library[] | undefined>;
   /** Finds the digest without building the archive. If absent, read-only commands use `obtain` offline. */
   readonly identify?: (options: ObtainBundleOptions) => Promise<SoftwareArchiveIdentity>;
+  /** Throws like `obtain`, but does not pack the archive. */
+  readonly requireAvailable?: (options: ObtainBundleOptions) => Promise<unknown>;
   /** The identity of the archive, computed from the lock file. Undefined if that requires the archive itself. */
   readonly pinnedIdentity?: (options: ObtainBundleOptions) => Promise<SoftwareArchiveIdentity | undefined>;
 }

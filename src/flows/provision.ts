@@ -26,7 +26,7 @@ import { deployUnreachablePolicy, verifyDeployedTier, type DeployOptions, type D
 import type { ObservationWithReadCache, ClusterObservation } from '../run/observe.js';
 import { describeDynamicOverrides } from './provision/config-notes.js';
 import { withFullDisksRepaired } from './provision/full-disks.js';
-import { launchWarnings } from './provision/launch-warnings.js';
+import { launchWarnings, withLaunchWarnings } from './provision/launch-warnings.js';
 import { withMovedHosts } from './provision/moved-hosts.js';
 import { withPendingRemovals } from './provision/pending-removals.js';
 import { addPreflightResults } from './provision/preflight.js';
@@ -108,23 +108,14 @@ const deciderFor =
   async (observed, run, probing) => {
     const planned = await withMovedHosts(observed, run.options, (current) =>
       withFullDisksRepaired(current, run, (freed, canProbe) =>
-        planKafkaTier(freed, run, probing && canProbe, { participants, removeUsers }),
+        planKafkaTier(freed, run, probing && canProbe, { participants, removeUsers, warnsAboutLaunch: true }),
       ),
     );
-    const forLaunch = probing ? await launchWarnings(planned, observed, run) : [];
-    const notes = [
-      ...(newClientCa === true ? newClientCaNotes(run.cluster) : []),
-      ...(planOnly ? await driftNotes(observed) : []),
-      ...forLaunch,
-    ];
+    const caNotes = newClientCa === true ? newClientCaNotes(run.cluster) : [];
+    const notes = [...caNotes, ...(planOnly ? await driftNotes(observed) : [])];
     // The notes of a run come with its result, when these comparisons have been made.
     const outdated = planOnly || planned.stages.length === 0 ? [] : [TOPICS_LATER, USERS_LATER];
-    const warnings = [
-      ...run.warnings,
-      ...(planned.warnings ?? []),
-      ...(newClientCa === true ? newClientCaNotes(run.cluster) : []),
-      ...forLaunch,
-    ];
+    const warnings = [...run.warnings, ...(planned.warnings ?? []), ...caNotes];
     const decision = { ...planned, warnings, notes: [...planned.notes.filter((note) => !outdated.includes(note)), ...notes] };
     if (finalize !== true) return decision;
     const finalized = await addFinalization(decision, observed, run);
@@ -144,6 +135,7 @@ interface KafkaTierRequest extends Pick<ProvisionRequest, 'removeUsers'> {
   readonly participants: readonly ProvisionParticipant[];
   /** Hosts that the user has declared to be replacement machines. */
   readonly replaced?: readonly HostName[];
+  readonly warnsAboutLaunch?: true;
 }
 
 /** Plans Kafka, runs the preflight checks, and lets the features add their stages. @param probing also run the checks that probe the hosts */
@@ -151,7 +143,7 @@ export async function planKafkaTier(
   observed: ObservationWithReadCache,
   run: Run,
   probing: boolean,
-  { participants, replaced = [], removeUsers = [] }: KafkaTierRequest,
+  { participants, replaced = [], removeUsers = [], warnsAboutLaunch }: KafkaTierRequest,
 ): Promise<ProvisionDecision> {
   const [users, probed] = await Promise.all([
     decideUsers(observed, run, removeUsers),
@@ -160,7 +152,12 @@ export async function planKafkaTier(
   ]);
   const usersPlan = replaced.length === 0 ? users : withoutAccessChanges(users);
   const kafka = await addUnregisterNodesStage(decideProvision(probed, run, replaced, usersPlan), observed);
-  let decision = await addPreflightResults(protectClients(kafka, probed, run.options, 'all'), kafkaTierOf(observed), observed, probing);
+  const unchecked = protectClients(kafka, probed, run.options, 'all');
+  const [checked, forLaunch] = await Promise.all([
+    addPreflightResults(unchecked, kafkaTierOf(observed), observed, probing),
+    probing && warnsAboutLaunch ? launchWarnings(unchecked, observed, run) : [],
+  ]);
+  let decision = withLaunchWarnings(checked, forLaunch);
   for (const participant of participants) decision = await participant.plan(decision, observed, run, probing);
   // With nothing else planned, the run first waits for starting brokers, so that it can compare the topics.
   const reserve = observed.metadata.ok || decision.stages.length > 0 ? [reserveStage(kafkaTierOf(observed), observed.facts)] : [];

@@ -26,6 +26,7 @@ type Loader<T> = (source: SoftwareSource, options: ObtainBundleOptions) => Promi
 
 const OBTAIN: Loader<Bundle> = (source, options) => source.obtain(options);
 const IDENTIFY: Loader<SoftwareArchiveIdentity> = (source, options) => (source.identify ?? source.obtain)(options);
+const REQUIRE_AVAILABLE: Loader<unknown> = (source, options) => (source.requireAvailable ?? source.obtain)(options);
 const IDENTIFY_PINNED: Loader<SoftwareArchiveIdentity | undefined> = async (source, options) =>
   (source.identify ?? source.pinnedIdentity)?.(options);
 
@@ -135,7 +136,7 @@ export async function findMissingSoftware(
   const missing = new Map<string, AppError>();
   for (const name of softwareNames(resolveClusterFromInventory(cluster), tier)) {
     try {
-      await obtain(isCode(name, cluster) ? IDENTIFY : OBTAIN, name, cluster, fromCacheOnly(options));
+      await obtain(isCode(name, cluster) ? IDENTIFY : REQUIRE_AVAILABLE, name, cluster, fromCacheOnly(options));
     } catch (error) {
       if (!(error instanceof AppError)) throw error;
       missing.set(name, error);

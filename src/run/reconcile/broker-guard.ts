@@ -55,10 +55,12 @@ async function compare(
   { resolved, facts, metadata }: Observation,
   { createAdmin, live }: GuardContext,
 ): Promise<ReplicaComparison | undefined> {
+  const hasData = placedInstancesOf(resolved, KAFKA_COMPONENT).some((broker) => instanceHoldsData(broker, facts));
+  if (metadata.ok && metadata.value.topics.length === 0 && !hasData) return undefined;
   if (metadata.ok) return createAdmin(resolved, live, undefined, metadata.value).compareReplicas?.(metadata.value);
   const runs = ({ instance }: PlacedInstance): boolean => facts.get(instance.host.name)?.services[instance.component]?.state === 'running';
   const isUp = quorumMembersOf(resolved).every(runs) && placedInstancesOf(resolved, KAFKA_COMPONENT).some(runs);
-  if (!isUp && !placedInstancesOf(resolved, KAFKA_COMPONENT).some((broker) => instanceHoldsData(broker, facts))) return undefined;
+  if (!isUp && !hasData) return undefined;
   const comparison = await createAdmin(resolved, live).compareReplicaFiles?.();
   return isUp || comparison === undefined ? comparison : { ...comparison, unread: new Map() };
 }

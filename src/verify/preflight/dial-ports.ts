@@ -14,8 +14,8 @@ import { isLoopback, instancesPlacedOnHost } from './hosts.js';
 
 /** Allows for SYN retransmissions, which happen after one and three seconds. */
 const DIAL_TIMEOUT_MS = 5000;
-/** Kept below the SSH session's own concurrency limit, so that no connection waits in a queue and appears to time out. */
-const MAX_CONCURRENT_DIALS = 16;
+/** The probes of both tiers together stay below the SSH session's own limit, so that no connection waits in a queue and appears to time out. */
+const MAX_CONCURRENT_DIALS = 12;
 
 export interface PortProbeContext {
   readonly resolved: ResolvedCluster;
