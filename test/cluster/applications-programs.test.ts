@@ -237,5 +237,40 @@ describeCluster(
       await fams.succeed('launch');
       await fams.healthy();
     });
+
+    async function launchScript(command: string, text: string): Promise<void> {
+      writeBesideInventory(fams, `scripts/${command}`, text);
+      await fams.writeInventory({ applications: [{ name: 'job', type: 'command', file: 'scripts', command: ['sh', command] }] });
+      await fams.succeedDespite(['application.state'], 'launch', '--yes');
+    }
+
+    it('reports a loop whose command keeps failing, until that is fixed', async () => {
+      await launchScript('loop.sh', `while :; do sh -c '[ ! -e broken ] || { echo "KeyError: 1"; exit 1; }; echo done'; sleep 1; done\n`);
+      await faults.run(1, ['touch', `${work}/broken`]);
+      await expect.poll(finding, POLL).toMatchObject({ status: 'crit', value: 'run-failed' });
+      await faults.run(1, ['rm', `${work}/broken`]);
+      await fams.healthy();
+    });
+
+    it('reports a file that an update has begun anew, and continues it after the remedy', async () => {
+      const counter = 'while :; do printf . >>"$(dirname "$(readlink -f "$0")")/tally.db"; sleep 1; done\n';
+      const code = `${BASE}/run/app-job.current/code`;
+      await launchScript('count.sh', counter);
+      await launchScript('app/count.sh', counter);
+      await expect.poll(finding, POLL).toMatchObject({ status: 'warn', value: 'without-file' });
+      await fams.succeed('stop', 'job');
+      await faults.run(1, ['mv', `${code}/tally.db`, `${code}/app/tally.db`]);
+      await fams.succeed('launch');
+    });
+
+    it('reports a file in /tmp that has gone while it was stopped', async () => {
+      await launchScript('tmp.sh', 'while :; do printf . >>/tmp/seen.db; sleep 1; done\n');
+      await fams.succeed('stop', 'job');
+      await faults.run(1, ['rm', '/tmp/seen.db']);
+      await fams.run('start', 'job');
+      await expect.poll(finding, POLL).toMatchObject({ status: 'warn', value: 'without-file' });
+      await fams.succeed('restart', 'job');
+      await fams.healthy();
+    });
   },
 );

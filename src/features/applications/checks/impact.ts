@@ -12,6 +12,7 @@ export function impactOfState({ status, value }: FindingOutcome): ImpactKind | n
   if (value === 'ended') return 'application-ended';
   if (value === 'lost-worker' || value === 'lost-thread') return 'application-lacks-worker';
   if (value === 'deleted-file') return 'application-loses-state';
+  if (value === 'without-file') return 'application-lacks-state';
   if (value === 'suspended' || value === 'idle') return 'application-stalled';
   if (value === 'elsewhere') return 'application-elsewhere';
   if (value === 'rolled-back' || value === 'updating') return 'application-outdated';

@@ -26,6 +26,7 @@ import { damagedStateRemedy, deletedRecordsRemedy, failingBatchRemedy, holdRemed
 import { parseApplicationState, textOnHost, type ApplicationState } from '../model/state.js';
 import { deployedApplicationsOf, stampOn, type DeployedApplication } from '../plan/deployed.js';
 import { lacksFormerState } from '../plan/lost-state.js';
+import { judgeFiles } from './files.js';
 import { impactOfState } from './impact.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
 import { isCrashLooping, FAST_LOOP_SECONDS } from '../../../model/queries/crash-loops.js';
@@ -56,7 +57,7 @@ const applicationState = check({
     'Checks that each application of the inventory is running or has finished. It is critical if its host has lost it, or if it is in a crash loop ' +
     '(crashLoopRestarts restarts, and up for less than steadySeconds, or than twice its last run of up to ten minutes), has not reported its state for silentSeconds, or is held back ' +
     'because its checkpoint is missing or does not fit the cluster, or because it has filled the disk of a broker. With ready, it is critical if ' +
-    'the probe has failed for unreadySeconds. It warns if a program without Spark and without restart has exited with 0 after an exception or has ever run for a minute, if it has lacked one of the worker processes or threads that it started with for lostWorkerSeconds, if a Java program has had only idle executors for idleSeconds, if a file of its state was deleted while it has it open, if an update is unfinished, or has failed, so that an earlier version runs, ' +
+    'the probe has failed for unreadySeconds. So is a script whose loop has failed three times in a row. It warns if a program without Spark and without restart has exited with 0 after an exception or has ever run for a minute, if it has lacked one of the worker processes or threads that it started with for lostWorkerSeconds, if a Java program has had only idle executors for idleSeconds, if a file of its state was deleted while it has it open, was begun anew in another place, or has gone from /tmp, if an update is unfinished, or has failed, so that an earlier version runs, ' +
     'and if a rebuild, a restore or a failover has left the application to "fams-ops launch". On a standby, and before the first launch of a new ' +
     'cluster, the check is skipped. With every, a failed run is critical. A run that is overdueSeconds late is a warning, and critical ' +
     'after another interval.',
@@ -110,7 +111,7 @@ function judgeService(one: Observed, limits: typeof STATE_LIMITS): Finding | nul
   const { application, placed, host, service, target, activeElsewhere, state } = one;
   const { component } = placed.instance;
   if (service.isFinished === true) return judgeFinished(one);
-  if (isElsewhere(one) && state?.state !== 'running') {
+  if ((isElsewhere(one) && state?.state !== 'running') || (service.state === 'absent' && activeElsewhere.length > 0)) {
     const fix = remedy`To keep it there, set its host in the inventory. Either way, run ${ops.launch}.`;
     return warn(target, 'elsewhere', `runs on ${formatList(activeElsewhere)} instead`, fix);
   }
@@ -197,11 +198,7 @@ function judgeProcess(one: Observed, limits: typeof STATE_LIMITS): Finding {
     );
   if (state.reason !== undefined)
     return warn(target, state.cause === undefined ? 'suspended' : 'running', `is running, but ${state.reason}`, logs);
-  if (state.deletedFile !== undefined) {
-    const fix = remedy`Its content ends with the process, so first copy it back from /proc/PID/fd on ${host.host} if you need it, and run ${conditional(ops.restart(component, host.host))}. If it is no state, write it to the temporary directory, or set state: cache.`;
-    return warn(target, 'deleted-file', `is writing to ${state.deletedFile}, which has been deleted`, fix);
-  }
-  const partial = judgeWorkers(one, state, limits);
+  const partial = judgeWorkers(one, state, limits) ?? judgeFiles(one, state);
   if (partial !== null) return partial;
   return knowsNoBroker(one)
     ? asDrift(

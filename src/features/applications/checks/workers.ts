@@ -1,6 +1,6 @@
 // The part of application.state for a program whose process runs, but no longer does all its work.
 import type { Finding } from '../../../model/check.js';
-import { conditional, ops, remedy, restartRemedy, warn } from '../../../model/checks/check.js';
+import { conditional, crit, ops, remedy, restartRemedy, warn } from '../../../model/checks/check.js';
 import { formatSecondsOrMinutes } from '../../../model/queries/transactions.js';
 import { escapeInvisibleChars } from '../../../util/text.js';
 import type { ApplicationState } from '../model/state.js';
@@ -13,6 +13,12 @@ export function judgeWorkers(
   limits: { readonly lostWorkerSeconds: number; readonly idleSeconds: number },
 ): Finding | null {
   const { component } = placed.instance;
+  if (state.failingLoop !== undefined) {
+    const { failures, cause } = state.failingLoop;
+    const message = `has failed ${failures} times in a row in the loop of its script: ${escapeInvisibleChars(cause)}`;
+    const fix = remedy`Check ${ops.logs(component)} and fix the cause. The script needs no loop: fams-ops restarts a program that fails, and repeats one with every.`;
+    return crit(target, 'run-failed', message, fix);
+  }
   if (state.lostThread !== undefined && state.lostThread.ms >= limits.lostWorkerSeconds * 1000) {
     const { exception, ms } = state.lostThread;
     const message = `has been running for ${formatSecondsOrMinutes(ms)} without a thread that it started with, which has raised ${escapeInvisibleChars(exception)}`;

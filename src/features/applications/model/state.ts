@@ -69,6 +69,12 @@ const stateSchema = z.object({
   lastException: z.string().exactOptional(),
   /** How many of the processes that a plain program has started with are missing, and for how long; see Workers.java. */
   lostWorkers: z.object({ count: z.number(), ms: z.number() }).exactOptional(),
+  /** How many rounds of a script's loop have failed in a row, and the last error; see FailingLoop.java. */
+  failingLoop: z.object({ failures: z.number(), cause: z.string() }).exactOptional(),
+  /** A file that a plain program no longer changes, and one of that name that it has begun; see SupersededFile.java. */
+  supersededFile: z.object({ earlier: z.string(), current: z.string() }).exactOptional(),
+  /** A file in /tmp that was gone at this start; see TemporaryFile.java. */
+  lostTemporaryFile: z.string().exactOptional(),
   /** The type of the exception that has ended a thread, and for how long that is missing; see LostThread.java. */
   lostThread: z.object({ exception: z.string(), ms: z.number() }).exactOptional(),
   /** The application.id and the stores of each Kafka Streams client; see StreamsWatch.java. */

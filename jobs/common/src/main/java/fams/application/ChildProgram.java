@@ -52,6 +52,7 @@ final class ChildProgram implements Workload {
   private long readyMs;
   private volatile long awakeMs;
   private volatile String lostWorkers;
+  private volatile String failingLoop;
   /** Null with `every`, and for a version that was proven before this start. */
   private volatile FirstRecord firstRecord;
 
@@ -126,10 +127,15 @@ final class ChildProgram implements Workload {
 
   private void watchWorkers() throws InterruptedException {
     Workers workers = new Workers();
+    FailingLoop loop = new FailingLoop();
     for (; isRunning(); Thread.sleep(Launcher.workingMs() < FIRST_WORKERS_MS ? FIRST_PROBE_MS : PROBE_MS))
       Threads.quietly(() -> {
         String pid = LocalFiles.read(pidFile());
-        if (pid != null && !pid.isEmpty()) lostWorkers = workers.observe(Paths.get("/proc", pid.trim()), processes.list(), Launcher.workingMs(), tail.hasException());
+        if (pid == null || pid.isEmpty()) return;
+        Path program = Paths.get("/proc", pid.trim());
+        List<Path> all = processes.list();
+        lostWorkers = workers.observe(program, all, Launcher.workingMs(), tail.hasException());
+        failingLoop = loop.observe(program, all, Launcher.workingMs(), tail);
       });
   }
 
@@ -205,7 +211,7 @@ final class ChildProgram implements Workload {
   public void describe(Json state) {
     if (Files.exists(settings.runFile("leftover"))) state.raw("hasLeftProcesses", "true");
     if (hasRunLongBefore || Launcher.workingMs() >= SHORT_RUN_MS) state.raw("hasRunLong", "true");
-    state.raw("lostWorkers", lostWorkers);
+    state.raw("lostWorkers", lostWorkers).raw("failingLoop", failingLoop);
     long idleSince = scratch.resolve(IdleWatch.FILE).toFile().lastModified();
     if (idleSince > 0 && isRunning()) state.put("idleMs", System.currentTimeMillis() - idleSince);
     String streams = Processes.read(scratch, StreamsWatch.FILE);

@@ -20,7 +20,7 @@ final class FileElsewhere {
   /** Has the file's path. It outlasts the launcher, because each run of a scheduled program has a new one. */
   private final Path record;
   private final Processes processes;
-  private final List<Path> known = new ArrayList<>();
+  private final List<Path> known;
   private final NamedFiles named;
   private final DiskWrites diskWrites = new DiskWrites(DiskWrites.writebackMs());
   private volatile String found;
@@ -29,15 +29,25 @@ final class FileElsewhere {
   FileElsewhere(LaunchSettings settings, Processes processes, Path home, List<Path> sharedRoots) throws IOException {
     record = settings.runFile("elsewhere");
     this.processes = processes;
-    // The parent of the run directory is the cluster's, with the code, the logs and the working directory.
-    known.addAll(Arrays.asList(record.getParent().getParent(), Paths.get(settings.get("checkpoint")), Paths.get(settings.get("workingDirectory"))));
-    known.addAll(settings.kafkaDirectories());
-    List<Path> sources = Arrays.asList(settings.version().resolve("version.properties"), settings.version().resolve("version.sh"), settings.code());
+    known = knownDirectories(settings);
+    List<Path> sources = sourcesOf(settings);
     List<Path> roots = new ArrayList<>(Arrays.asList(home));
     roots.addAll(sharedRoots);
     roots.addAll(pathsIn(LocalFiles.read(sources.get(0)) + "\n" + LocalFiles.read(sources.get(1))));
     named = new NamedFiles(roots, known, sources, settings.get("name"));
     found = LocalFiles.read(record);
+  }
+
+  /** Those whose files are accounted for. The parent of the run directory is the cluster's, with the code, the logs and the working directory. */
+  static List<Path> knownDirectories(LaunchSettings settings) {
+    List<Path> known = new ArrayList<>(settings.kafkaDirectories());
+    known.addAll(Arrays.asList(settings.version().getParent().getParent(), Paths.get(settings.get("checkpoint")), Paths.get(settings.get("workingDirectory"))));
+    return known;
+  }
+
+  /** The program's settings and code. */
+  static List<Path> sourcesOf(LaunchSettings settings) {
+    return Arrays.asList(settings.version().resolve("version.properties"), settings.version().resolve("version.sh"), settings.code());
   }
 
   /** The usual places for a service's data outside its home: /var/tmp, and the directories that this user was given. */

@@ -45,6 +45,8 @@ public final class Launcher {
   final Clearance clearance;
   final FileElsewhere fileElsewhere;
   final Processes processes;
+  /** Null for Spark, and with `state: cache`. */
+  private final StrayState strayState;
   private final Status status;
   private final Workload workload;
   private final Variables variables;
@@ -72,6 +74,7 @@ public final class Launcher {
     checkpoint = new Checkpoint(generation.storageAt(settings.get("checkpoint")), settings.get("checkpoint"), settings.get("address"), settings.runFile("checkpoint"));
     processes = new Processes("FAMS_OPS_TRACEBACK=" + System.getenv("FAMS_OPS_TRACEBACK"), settings.usesSpark());
     fileElsewhere = new FileElsewhere(settings, processes, Paths.get(System.getenv().getOrDefault("HOME", System.getProperty("user.home"))), FileElsewhere.sharedRoots());
+    strayState = settings.usesSpark() || settings.get("state").equals("cache") ? null : new StrayState(settings);
     resources = new Resources(this, processes);
     workload = settings.usesSpark() ? generation.sparkWorkload(this) : new ChildProgram(settings, log, generation.assignment(), versions, processes);
     variables = new Variables(settings, System.getenv());
@@ -103,6 +106,7 @@ public final class Launcher {
     if (settings.runsOnCluster()) daemon("fams-ops-heartbeat", clearance::keepHeartbeat);
     if (schedule != null) awaitNextRun();
     if (!settings.usesSpark()) fileElsewhere.beforeStart();
+    if (strayState != null) quietly(() -> strayState.beforeStart(fileElsewhere.path()));
     say("starting the application");
     startedNs = System.nanoTime();
     daemon("fams-ops-watch", clearance::watch);
@@ -192,7 +196,12 @@ public final class Launcher {
 
   private void findWrittenFiles() {
     if (!settings.usesSpark() && startedNs != 0) quietly(fileElsewhere::look);
+    lookForStrayState();
     quietly(() -> writtenFiles = WrittenFiles.describe(settings.version(), fileElsewhere.path()));
+  }
+
+  private void lookForStrayState() {
+    if (strayState != null && startedNs != 0) quietly(() -> strayState.look(fileElsewhere.path()));
   }
 
   private void writeState() {
@@ -202,6 +211,7 @@ public final class Launcher {
       if (startedNs != 0 && settings.usesSpark()) state.put("appId", JobWatch.appId()).put("webUrl", generation.webUrl());
       if (reason != null && reason.problem == Hold.Problem.REVERTED) state.put("problem", reason.problem.label()).put("acceptFile", settings.runFile("last-run").toString());
       if (schedule != null) state.raw("schedule", schedule.describe().toString());
+      if (strayState != null) strayState.describe(state);
       state.put("deletedFile", clearance.deletedFiles.lasting(workingMs()));
       workload.describe(state.put("changedFile", changedFile).raw("written", writtenFiles).raw("resources", resources.describe()));
     });
@@ -222,6 +232,7 @@ public final class Launcher {
       // This thread is never interrupted.
     }
     if (startedNs != 0) quietly(clearance::noteFiles);
+    lookForStrayState();
     System.exit(EXIT_TERMINATED);
   }
 

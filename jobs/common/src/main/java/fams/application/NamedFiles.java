@@ -101,6 +101,8 @@ final class NamedFiles {
         try {
           BasicFileAttributes attributes = path == root ? Files.readAttributes(path, BasicFileAttributes.class) : Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
           if (known.contains(path) || SKIPPED.contains(String.valueOf(path.getFileName()))) continue;
+          // Every JVM keeps its counters there.
+          if (String.valueOf(path.getFileName()).startsWith("hsperfdata_")) continue;
           // That is the checkpoint of another application, as in spark.storage.
           if (attributes.isDirectory() && Files.exists(path.resolve(Checkpoint.RECORD))) continue;
           if (attributes.isDirectory() && pending.size() < MAX_ENTRIES) pending.addAll(LocalFiles.list(path));

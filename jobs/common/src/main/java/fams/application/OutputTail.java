@@ -16,13 +16,19 @@ final class OutputTail {
     Pattern.compile("(?i)error|exception|fatal|fail"),
   };
 
+  /** The last words of a program without exceptions, and of a shell whose command is missing or was killed. */
+  private static final Pattern ERROR = Pattern.compile("\\b(FATAL|ERROR)\\b|(?i:\\b(fatal|error):)|: (command )?not found$|\\b(Killed|Segmentation fault)\\b");
+  private static final Pattern NODE_CRASH = Pattern.compile("^Node\\.js v\\d");
+
   private final Deque<String> lines = new ArrayDeque<>();
+  private long count;
 
   /** @param line without secrets, because it may be cut within one */
   synchronized void add(String line) {
     String text = line.trim();
     if (text.isEmpty() || text.startsWith("at ") || text.startsWith("... ")) return;
     if (lines.size() == MAX_LINES) lines.removeFirst();
+    count++;
     lines.add(text.substring(0, Math.min(text.length(), MAX_LINE_CHARS)));
   }
 
@@ -35,13 +41,30 @@ final class OutputTail {
     return exceptionInLast(FINAL_LINES);
   }
 
+  /** How many lines there have been. */
+  synchronized long count() {
+    return count;
+  }
+
+  /** Like {@link #finalException}, but also for an error message. @param newLines how many lines count at most */
+  String finalError(long newLines) {
+    int last = (int) Math.min(newLines, FINAL_LINES);
+    // Node.js prints the properties of an exception and its own version after it.
+    String exception = exceptionInLast(findInLast(NODE_CRASH, last) == null ? last : MAX_LINES);
+    return exception == null ? findInLast(ERROR, last) : exception;
+  }
+
   boolean hasException() {
     return exceptionInLast(MAX_LINES) != null;
   }
 
-  private String exceptionInLast(int count) {
+  private String exceptionInLast(int last) {
+    return findInLast(CAUSES[0], last);
+  }
+
+  private String findInLast(Pattern pattern, int last) {
     String[] plain = text().split("\n", -1);
-    for (int i = plain.length - 1; i >= Math.max(0, plain.length - count); i--) if (CAUSES[0].matcher(plain[i]).find()) return plain[i];
+    for (int i = plain.length - 1; i >= Math.max(0, plain.length - last); i--) if (pattern.matcher(plain[i]).find()) return plain[i];
     return null;
   }
 

@@ -2,6 +2,7 @@ package fams.application;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.ArrayList;
@@ -100,6 +101,19 @@ final class Processes {
     long total = 0;
     for (Matcher match = field.matcher(text); match.find(); ) total += Long.parseLong(match.group(1));
     return total;
+  }
+
+  /** An update of the host's packages adds a suffix to the link. */
+  static String executableOf(Path process) {
+    try {
+      return Files.readSymbolicLink(process.resolve("exe")).toString().replace(" (deleted)", "");
+    } catch (IOException e) {
+      return "";
+    }
+  }
+
+  static boolean isShell(Path process) {
+    return executableOf(process).matches(".*/(sh|dash|bash|busybox)");
   }
 
   /** The fields after the name; none if the process has ended. */

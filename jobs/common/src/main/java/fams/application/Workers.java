@@ -1,8 +1,6 @@
 package fams.application;
 
 import fams.streaming.Json;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -54,7 +52,8 @@ final class Workers {
 
   /** Looks into shell scripts and into the copies of a program, but not into a tool that it runs, such as a browser. */
   private int missingBelow(Path parent, long ms) {
-    String executable = executableOf(parent);
+    String executable = Processes.executableOf(parent);
+    boolean isShell = Processes.isShell(parent);
     int running = 0;
     int lasting = 0;
     int failed = 0;
@@ -68,7 +67,7 @@ final class Workers {
       }
       running++;
       if (ms - seenMs.getOrDefault(child, ms) >= START_MS) lasting++;
-      if (executable.matches(".*/(sh|dash|bash|busybox)") || executable.equals(executableOf(child))) below += missingBelow(child, ms);
+      if (isShell || executable.equals(Processes.executableOf(child))) below += missingBelow(child, ms);
     }
     int before = childrenBefore.getOrDefault(parent, Collections.emptyList()).size();
     if (hasJustFailed && own.size() < before) lasting = running + 1;
@@ -76,14 +75,5 @@ final class Workers {
     if (most == 0) expected.remove(parent + executable);
     // A pool that has ended as a whole was meant to.
     return below + Math.max(failed, running == 0 ? 0 : most - running);
-  }
-
-  /** An update of the host's packages adds a suffix to the link. */
-  private static String executableOf(Path process) {
-    try {
-      return Files.readSymbolicLink(process.resolve("exe")).toString().replace(" (deleted)", "");
-    } catch (IOException e) {
-      return "";
-    }
   }
 }

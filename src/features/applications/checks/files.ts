@@ -1,0 +1,25 @@
+// The part of application.state for a plain program that runs, but has lost a file or no longer uses it.
+import type { Finding } from '../../../model/check.js';
+import { changes, conditional, ops, remedy, warn } from '../../../model/checks/check.js';
+import { escapeInvisibleChars } from '../../../util/text.js';
+import type { ApplicationState } from '../model/state.js';
+import type { Observed } from './observed.js';
+
+/** Null if it has all its files. */
+export function judgeFiles({ application, placed, host, target }: Observed, state: ApplicationState): Finding | null {
+  const restart = conditional(ops.restart(placed.instance.component, host.host));
+  if (state.deletedFile !== undefined) {
+    const fix = remedy`Its content ends with the process, so first copy it back from /proc/PID/fd on ${host.host} if you need it, and run ${restart}. If it is no state, write it to the temporary directory, or set state: cache.`;
+    return warn(target, 'deleted-file', `is writing to ${state.deletedFile}, which has been deleted`, fix);
+  }
+  if (state.supersededFile !== undefined) {
+    const { earlier, current } = state.supersededFile;
+    const message = `no longer writes to ${escapeInvisibleChars(earlier)}, and has begun ${escapeInvisibleChars(current)}`;
+    const fix = remedy`If it needs that state, run ${conditional(changes('fams-ops stop', application.name))}, move the earlier file in place of the new one on ${host.host}, and run ${conditional(ops.launch)}; it then lacks what was processed meanwhile. Otherwise delete the earlier file, or touch it if the program still reads it.`;
+    return warn(target, 'without-file', message, fix);
+  }
+  if (state.lostTemporaryFile === undefined) return null;
+  const message = `has started without its file ${escapeInvisibleChars(state.lostTemporaryFile)}, which a reboot or a cleanup has deleted`;
+  const fix = remedy`If that was state, it is lost; keep it in FAMS_OPS_CHECKPOINT from now on. This warning ends with ${restart}.`;
+  return warn(target, 'without-file', message, fix);
+}
