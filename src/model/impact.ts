@@ -51,6 +51,7 @@ export type WorkloadImpactKind =
   | 'application-lacks-topic'
   | 'application-outdated'
   | 'service-stopped'
+  | 'service-suspended'
   | 'service-absent'
   | 'hot-list-late'
   | 'hot-list-input'

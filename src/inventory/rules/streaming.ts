@@ -44,7 +44,7 @@ export function checkStreamingSettings(context: InventoryRuleContext): void {
   const output = cluster.topics.find((candidate) => candidate.name === calculator.output);
   if (has('calculator') && output !== undefined && output.partitions !== 1) {
     const hint = 'The hot list must stay in order, so its topic needs exactly 1 partition.';
-    problems.error(path('calculator', 'output'), `has ${output.partitions} partitions`, hint);
+    problems.error(path('calculator', 'output'), `the topic ${output.name} has ${output.partitions} partitions`, hint);
   }
   for (const key of ['messages', 'clicks', 'stay'] as const)
     if (producer[key][0] > producer[key][1])

@@ -90,12 +90,13 @@ function judgeTopic(topic: Topic, { topics, deleting }: ClusterMetadata, resolve
   const partitions = state.partitions.length;
   const mismatch = `has ${pluralize(partitions, 'partition')}, but the inventory declares ${topic.partitions}`;
   const severeSize = unprovisioned?.resizedTopics.has(name) === true ? warn : severe;
-  if (hasExtraPartitions(topic, state))
-    return [
-      asDrift(severeSize(name, partitions, mismatch, 'Kafka cannot reduce the number of partitions. Update the inventory.'), {
-        topics: topic,
-      }),
-    ];
+  if (hasExtraPartitions(topic, state)) {
+    const fix =
+      name === resolved.cluster.streaming.calculator.output
+        ? remedy`The hot list needs one partition, and Kafka cannot reduce their number. Set streaming.calculator.output to a new topic, then run ${conditional(ops.provision)} and ${conditional(ops.launch)}.`
+        : 'Kafka cannot reduce the number of partitions. Update the inventory.';
+    return [asDrift(severeSize(name, partitions, mismatch, fix), { topics: topic })];
+  }
   if (partitions < topic.partitions) return [asDrift(severeSize(name, partitions, mismatch, PROVISION_FIX), { topics: topic })];
   return judgeConfigs(topic, state, resolved);
 }

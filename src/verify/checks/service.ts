@@ -91,7 +91,7 @@ function impactOfService({ target, status, tier, value }: FindingOutcome): Impac
   if (status === 'unknown') return null;
   if (target === CLUSTER_FINDING_TARGET) return 'kafka-down';
   if (!isApplication(target.split('/')[1] ?? ''))
-    return tier === 'streaming' && (value === 'stopped' || value === 'absent') ? `service-${value}` : null;
+    return tier === 'streaming' && (value === 'stopped' || value === 'absent' || value === 'suspended') ? `service-${value}` : null;
   if (value === 'stopped' || value === 'absent') return `application-${value}`;
   return status === 'crit' ? 'application-down' : 'application-unstable';
 }
@@ -170,8 +170,11 @@ function judgeService(placed: PlacedInstance, host: HostFacts, limits: typeof LI
   }
   const running = (message: string, fix: Remedy): Finding => warn(target, 'running', message, fix);
   const pid = String(service.pid ?? 'unknown');
-  if (service.processState === 'T' || service.processState === 't')
-    return running(`process ${pid} is suspended by a signal`, remedy`Resume it with ${on(host.host, changes('kill -CONT', pid))}.`);
+  if (service.processState === 'T' || service.processState === 't') {
+    const fix = remedy`Resume it with ${on(host.host, changes('kill -CONT', pid))}.`;
+    // Kafka's own checks tell what a suspended broker means for clients.
+    return warn(target, isStreamingService(placed) ? 'suspended' : 'running', `process ${pid} is suspended by a signal`, fix);
+  }
   if (service.supervisorPid === null)
     return running(
       'is running, but has no supervisor to restart it after a crash',

@@ -122,6 +122,7 @@ export const WORKLOAD_WORDINGS: Readonly<Record<WorkloadImpactKind, Wording>> = 
   'application-lacks-topic': minor(applications('uses a topic that does not exist', 'use topics that do not exist')),
   'application-outdated': minor(applications('is not fully updated', 'are not fully updated')),
   'service-stopped': minor((targets) => are(components(targets), `stopped on ${hosts(targets)}`)),
+  'service-suspended': minor((targets) => are(components(targets), `suspended on ${hosts(targets)}`)),
   'service-absent': minor((targets) => are(components(targets), `not installed on ${hosts(targets)}`)),
   'hot-list-late': minor(() => 'the hot list lags behind'),
   'hot-list-input': minor(() => 'the hot list gets no new views'),

@@ -85,6 +85,11 @@ it.each([
   });
 });
 
+it('names a suspended producer', () => {
+  const found = [{ ...finding('warn', 'host.service', 'n1/producer', 'suspended'), tier: 'streaming' } as const];
+  expect(impactIn(healthy(resolved), found).headline).toBe('producer is suspended on n1. Kafka is healthy.');
+});
+
 it('says that one dead host can wait', () => {
   expect(impactIn(oneDown)).toEqual({
     headline: 'clients are not affected, but one more failure stops writes. n3 is down.',
