@@ -34,6 +34,7 @@ export class FreshHosts {
   private constructor(bed: Bed, hosts: readonly number[]) {
     this.bed = bed;
     this.fams = new Fams(bed);
+    this.fams.usesLauncher = true;
     this.hosts = hosts;
   }
 
