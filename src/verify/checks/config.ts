@@ -6,6 +6,7 @@ import type { Finding } from '../../model/check.js';
 import type { PlannedFile } from '../../model/component.js';
 import type { FileFacts, HostFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
+import { isApplication } from '../../model/queries/applications.js';
 import { runsPlannedFiles } from '../../service-files/fingerprint.js';
 import { sha256 } from '../../util/sha256.js';
 import { flatMapWithFacts } from '../../model/queries/instances.js';
@@ -58,7 +59,10 @@ function judgeFiles({ instance, layout }: PlacedInstance, host: HostFacts): Find
     return unknown(target, `cannot read ${formatList(unreadable)}`, remedy`Check ${on(host.host, reads('ls -l', unreadable[0] ?? ''))}.`);
   const service = host.services[instance.component];
   if (service?.state === 'running' && !runsPlannedFiles({ instance, layout }, host)) {
-    const fix = remedy`Restart it safely with ${ops[command]} or ${ops.restart(instance.component, host.host)}.`;
+    // After a failed update, a restart runs the earlier version of an application again.
+    const fix = isApplication(instance.component)
+      ? remedy`Restart it safely with ${ops.launch}.`
+      : remedy`Restart it safely with ${ops[command]} or ${ops.restart(instance.component, host.host)}.`;
     return warn(target, 'restart pending', 'restart pending: the running process was started with different files', fix);
   }
   return ok(target, 0, `${layout.files.length} files match the inventory`);

@@ -5,8 +5,9 @@ import { calculatorCounts } from '../../../src/features/streaming/calculator/che
 import { calculatorLag } from '../../../src/features/streaming/calculator/checks/lag.js';
 import { calculatorSnapshot } from '../../../src/features/streaming/calculator/checks/snapshot.js';
 import { producerSends } from '../../../src/features/streaming/producer/checks/sends.js';
+import { impactOfFinding } from '../../../src/model/checks/check.js';
 import type { ServiceFacts } from '../../../src/model/facts.js';
-import { COUNTING, PRODUCING, reportLines, STANDBY, streamingCluster } from '../../support/fixtures/evidence-streaming.js';
+import { COUNTING, PRODUCING, reportLines, reportsOf, STANDBY, streamingCluster } from '../../support/fixtures/evidence-streaming.js';
 import { calculatorRecords } from '../../../src/features/streaming/calculator/checks/records.js';
 import { calculatorPublish, type PublishedList } from '../../../src/features/streaming/calculator/checks/publish.js';
 import { read } from '../../support/fixtures/evidence.js';
@@ -198,6 +199,14 @@ describe('producer.sends', () => {
   it('warns of failed records and of a missing state', () => {
     expect(producer({ acknowledged: 9, failed: 1, reason: 'no leader' })).toMatch(/^warn .*9 of 10 .*: no leader$/);
     expect(producer(null)).toMatch(/^warn c\/producer is running, but has not reported/);
+  });
+
+  it.each([
+    [0, 'hot-list-input'],
+    [2.5, null],
+  ])('with failed records and %d acknowledged per second, has the impact %s', (perSecond, impact) => {
+    const reports = reportsOf(producerSends, { jobs: { c: { ...PRODUCING, failed: 9, perSecond } } });
+    expect(reports.map((report) => impactOfFinding(producerSends, report))).toEqual([impact]);
   });
 
   it('warns of a rate below half of the configured minimum, after a grace period', () => {

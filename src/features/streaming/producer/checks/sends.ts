@@ -17,7 +17,7 @@ export const producerSends = check({
   of: PRODUCER_JOB,
   dependsOn: [PRODUCER_JOB],
   transient: true,
-  // Only the findings about its state have a word as their value.
+  // Only the findings about a producer that delivers nothing have a word as their value.
   impact: ({ status, value }) => (status === 'warn' && typeof value === 'string' ? 'hot-list-input' : null),
   limits: LIMITS,
   explain:
@@ -40,8 +40,10 @@ function judgeState(host: HostFacts, job: StreamingJobState, settings: ProducerS
   const why = reason === undefined ? '' : `: ${reason}`;
   const logs = remedy`See ${ops.logs('producer', host.host)} and the kafka.* checks.`;
   if (state !== 'producing') return warn(target, state, `is in state ${state}${why}`, logs);
-  if (failed > 0)
-    return warn(target, failed, `${stats}${why}`, remedy`${logs} To reset the failure count, run ${conditional(ops.restart('producer'))}.`);
+  if (failed > 0) {
+    const fix = remedy`${logs} To reset the failure count, run ${conditional(ops.restart('producer'))}.`;
+    return warn(target, perSecond === 0 ? 'failing' : failed, `${stats}${why}`, fix);
+  }
   const startedAt = host.services[PRODUCER_JOB]?.startedAt ?? null;
   const warmedUp = startedAt !== null && ageByHostClockMs(startedAt, host) > limits.settleSeconds * 1000;
   const minRate = (configuredMinRate(settings) * limits.leastPercent) / 100;
