@@ -238,9 +238,9 @@ describeCluster(
       await fams.healthy();
     });
 
-    async function launchScript(command: string, text: string): Promise<void> {
+    async function launchScript(command: string, text: string, keys: { every?: string } = {}): Promise<void> {
       writeBesideInventory(fams, `scripts/${command}`, text);
-      await fams.writeInventory({ applications: [{ name: 'job', type: 'command', file: 'scripts', command: ['sh', command] }] });
+      await fams.writeInventory({ applications: [{ name: 'job', type: 'command', file: 'scripts', command: ['sh', command], ...keys }] });
       await fams.succeedDespite(['application.state'], 'launch', '--yes');
     }
 
@@ -269,8 +269,21 @@ describeCluster(
       await faults.run(1, ['rm', '/tmp/seen.db']);
       await fams.run('start', 'job');
       await expect.poll(finding, POLL).toMatchObject({ status: 'warn', value: 'without-file' });
-      await fams.succeed('restart', 'job');
+      await faults.run(1, ['rm', `${BASE}/run/app-job.lost-file`]);
       await fams.healthy();
+    });
+
+    it('reports a scheduled script that hides a crash, or that loses a file in the home directory', async () => {
+      const script = 'printf . >>~/mark.db; [ ! -e broken ] || echo "KeyError: 1"; true\n';
+      await launchScript('step.sh', script, { every: '8s' });
+      await faults.run(1, ['touch', `${work}/broken`]);
+      await expect.poll(finding, POLL).toMatchObject({ status: 'warn', value: 'run-failed' });
+      await faults.run(1, ['rm', `${work}/broken`]);
+      await fams.healthy();
+      await fams.succeed('stop', 'job');
+      await faults.run(1, ['sh', '-c', 'rm ~/mark.db']);
+      await fams.run('start', 'job');
+      await expect.poll(finding, POLL).toMatchObject({ status: 'warn', value: 'without-file' });
     });
   },
 );

@@ -1,14 +1,15 @@
 // The part of application.state for a plain program that runs, but has lost a file or no longer uses it.
 import type { Finding } from '../../../model/check.js';
-import { changes, conditional, ops, remedy, warn } from '../../../model/checks/check.js';
+import { changes, conditional, on, ops, remedy, warn } from '../../../model/checks/check.js';
 import { escapeInvisibleChars } from '../../../util/text.js';
 import type { ApplicationState } from '../model/state.js';
 import type { Observed } from './observed.js';
 
 /** Null if it has all its files. */
-export function judgeFiles({ application, placed, host, target }: Observed, state: ApplicationState): Finding | null {
+export function judgeFiles({ application, placed, host, target }: Observed, state: ApplicationState | null): Finding | null {
+  if (state === null) return null;
   const restart = conditional(ops.restart(placed.instance.component, host.host));
-  if (state.deletedFile !== undefined) {
+  if (state.deletedFile !== undefined && state.schedule === undefined) {
     const fix = remedy`Its content ends with the process, so first copy it back from /proc/PID/fd on ${host.host} if you need it, and run ${restart}. If it is no state, write it to the temporary directory, or set state: cache.`;
     return warn(target, 'deleted-file', `is writing to ${state.deletedFile}, which has been deleted`, fix);
   }
@@ -18,8 +19,8 @@ export function judgeFiles({ application, placed, host, target }: Observed, stat
     const fix = remedy`If it needs that state, run ${conditional(changes('fams-ops stop', application.name))}, move the earlier file in place of the new one on ${host.host}, and run ${conditional(ops.launch)}; it then lacks what was processed meanwhile. Otherwise delete the earlier file, or touch it if the program still reads it.`;
     return warn(target, 'without-file', message, fix);
   }
-  if (state.lostTemporaryFile === undefined) return null;
-  const message = `has started without its file ${escapeInvisibleChars(state.lostTemporaryFile)}, which a reboot or a cleanup has deleted`;
-  const fix = remedy`If that was state, it is lost; keep it in FAMS_OPS_CHECKPOINT from now on. This warning ends with ${restart}.`;
+  if (state.lostFile === undefined) return null;
+  const message = `has lost its file ${escapeInvisibleChars(state.lostFile.path)}, which was deleted while it was not running`;
+  const fix = remedy`If that was state, put it back if you can, and keep it in FAMS_OPS_CHECKPOINT from now on. Once the program has started without it, this warning ends with ${on(host.host, changes('rm', state.lostFile.acceptFile))}.`;
   return warn(target, 'without-file', message, fix);
 }

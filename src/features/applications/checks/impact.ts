@@ -4,10 +4,8 @@ import type { ImpactKind } from '../../../model/impact.js';
 
 export function impactOfState({ status, value }: FindingOutcome): ImpactKind | null {
   if (status === 'unknown' || value === 'old-brokers') return 'application-unknown';
-  if (status === 'crit') {
-    if (value === 'run-failed') return 'application-run-failed';
-    return value === 'silent' || value === 'overdue' ? 'application-stalled' : 'application-down';
-  }
+  if (value === 'run-failed') return 'application-run-failed';
+  if (status === 'crit') return value === 'silent' || value === 'overdue' ? 'application-stalled' : 'application-down';
   if (value === 'overdue') return 'application-late';
   if (value === 'ended') return 'application-ended';
   if (value === 'lost-worker' || value === 'lost-thread') return 'application-lacks-worker';

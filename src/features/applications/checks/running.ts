@@ -57,9 +57,9 @@ const applicationState = check({
     'Checks that each application of the inventory is running or has finished. It is critical if its host has lost it, or if it is in a crash loop ' +
     '(crashLoopRestarts restarts, and up for less than steadySeconds, or than twice its last run of up to ten minutes), has not reported its state for silentSeconds, or is held back ' +
     'because its checkpoint is missing or does not fit the cluster, or because it has filled the disk of a broker. With ready, it is critical if ' +
-    'the probe has failed for unreadySeconds. So is a script whose loop has failed three times in a row. It warns if a program without Spark and without restart has exited with 0 after an exception or has ever run for a minute, if it has lacked one of the worker processes or threads that it started with for lostWorkerSeconds, if a Java program has had only idle executors for idleSeconds, if a file of its state was deleted while it has it open, was begun anew in another place, or has gone from /tmp, if an update is unfinished, or has failed, so that an earlier version runs, ' +
+    'the probe has failed for unreadySeconds. So is a script whose loop has failed three times in a row. It warns if a program without Spark and without restart has exited with 0 after an exception or has ever run for a minute, if it has lacked one of the worker processes or threads that it started with for lostWorkerSeconds, if a Java program has had only idle executors for idleSeconds, if a file of its state was deleted while it has it open, was begun anew in another place, or has gone between two runs, if an update is unfinished, or has failed, so that an earlier version runs, ' +
     'and if a rebuild, a restore or a failover has left the application to "fams-ops launch". On a standby, and before the first launch of a new ' +
-    'cluster, the check is skipped. With every, a failed run is critical. A run that is overdueSeconds late is a warning, and critical ' +
+    'cluster, the check is skipped. With every, a failed run is critical, and one whose output ends with an exception is a warning. A run that is overdueSeconds late is a warning, and critical ' +
     'after another interval.',
   impact: impactOfState,
   judge: ({ facts }, resolved, placed, limits) =>
@@ -171,8 +171,12 @@ function judgeProcess(one: Observed, limits: typeof STATE_LIMITS): Finding {
   const logs = remedy`Check ${ops.logs(component)}.`;
   const silentMs = ageByHostClockMs(state?.at ?? service.startedAt ?? new Date(host.clockMs).toISOString(), host);
   if (silentMs > limits.silentSeconds * 1000) return judgeSilence(one, silentMs);
-  if (state?.state === 'held')
-    return crit(target, 'held', `is held back, because ${state.reason ?? ''}`, holdRemedy(application, host.host, state));
+  if (state?.state === 'held') {
+    const canWait = state.cause === 'unavailable' && schedule !== null && Date.parse(schedule.nextAt) > host.clockMs;
+    const fix = holdRemedy(application, host.host, state);
+    const because = `because ${state.reason ?? ''}`;
+    return canWait ? warn(target, 'starting', `could not run now, ${because}`, fix) : crit(target, 'held', `is held back, ${because}`, fix);
+  }
   // A restart must not turn an instance that has stopped answering into one that merely starts.
   const hasFailedRestart = state?.state === 'starting' && service.restarts > 0 && (state.unreadyMs ?? 0) >= limits.unreadySeconds * 1000;
   if ((state?.state === 'running' || hasFailedRestart) && state.unreadyMs !== undefined) {
@@ -182,7 +186,8 @@ function judgeProcess(one: Observed, limits: typeof STATE_LIMITS): Finding {
   }
   const scheduled =
     schedule && judgeSchedule(schedule, { target, component, host, isWaiting: state?.state === 'waiting' }, limits.overdueSeconds);
-  if (scheduled !== null && (scheduled.status !== 'ok' || rejection === null)) return scheduled;
+  if (scheduled !== null && scheduled.status !== 'ok') return scheduled;
+  if (scheduled !== null && rejection === null) return judgeFiles(one, state) ?? scheduled;
   if (rejection !== null) {
     const fix = remedy`Fix or revert the update, then run ${conditional(ops.launch)}.`;
     return warn(target, 'rolled-back', `runs an earlier version, because the last update has failed: ${rejection.summary}`, fix);

@@ -4,6 +4,7 @@ import { conditional, crit, ok, ops, remedy, warn } from '../../../model/checks/
 import type { ComponentName } from '../../../model/cluster.js';
 import type { HostFacts } from '../../../model/facts.js';
 import { formatSecondsOrMinutes } from '../../../model/queries/transactions.js';
+import { escapeInvisibleChars } from '../../../util/text.js';
 import { ageByHostClockMs } from '../../streaming/index.js';
 import type { ScheduleState } from '../model/state.js';
 
@@ -14,7 +15,8 @@ interface Subject {
   readonly isWaiting: boolean;
 }
 
-export function judgeSchedule({ failure, nextAt, startedAt, everyMs }: ScheduleState, subject: Subject, overdueSeconds: number): Finding {
+export function judgeSchedule(schedule: ScheduleState, subject: Subject, overdueSeconds: number): Finding {
+  const { failure, finalException, nextAt, startedAt, everyMs } = schedule;
   const { target, component, host, isWaiting } = subject;
   const next = isWaiting ? `the next run starts at ${nextAt}` : `a run has started at ${startedAt ?? nextAt}`;
   if (failure !== undefined) {
@@ -22,6 +24,11 @@ export function judgeSchedule({ failure, nextAt, startedAt, everyMs }: ScheduleS
     return crit(target, 'run-failed', `its last run has failed: ${failure}; ${next}`, fix);
   }
   const lateMs = ageByHostClockMs(nextAt, host);
+  if (lateMs <= overdueSeconds * 1000 && finalException !== undefined) {
+    const message = `its last run has exited with 0, but its output ends with ${escapeInvisibleChars(finalException)}; ${next}`;
+    const fix = remedy`Check ${ops.logs(component)}, and fix the cause; this passes with the next clean run. In a shell script, add set -e, so that a failed run is repeated.`;
+    return warn(target, 'run-failed', message, fix);
+  }
   if (lateMs <= overdueSeconds * 1000) return ok(target, isWaiting ? 'waiting' : 'running', next);
   const judge = lateMs > everyMs + overdueSeconds * 1000 ? crit : warn;
   const overdue = `its next run is ${formatSecondsOrMinutes(lateMs)} overdue`;

@@ -34,6 +34,8 @@ const scheduleSchema = z.object({
   succeededAt: z.string().exactOptional(),
   /** Why the last run has failed. It stays until one succeeds. */
   failure: z.string().exactOptional(),
+  /** The exception with which the output of the last run that exited with 0 has ended. */
+  finalException: z.string().exactOptional(),
 });
 
 const resourcesSchema = z.object({
@@ -73,8 +75,8 @@ const stateSchema = z.object({
   failingLoop: z.object({ failures: z.number(), cause: z.string() }).exactOptional(),
   /** A file that a plain program no longer changes, and one of that name that it has begun; see SupersededFile.java. */
   supersededFile: z.object({ earlier: z.string(), current: z.string() }).exactOptional(),
-  /** A file in /tmp that was gone at this start; see TemporaryFile.java. */
-  lostTemporaryFile: z.string().exactOptional(),
+  /** A file outside its directories that has gone between two runs, and the one whose deletion accepts that; see StrayState.java. */
+  lostFile: z.object({ path: z.string(), acceptFile: z.string() }).exactOptional(),
   /** The type of the exception that has ended a thread, and for how long that is missing; see LostThread.java. */
   lostThread: z.object({ exception: z.string(), ms: z.number() }).exactOptional(),
   /** The application.id and the stores of each Kafka Streams client; see StreamsWatch.java. */

@@ -74,7 +74,7 @@ public final class Launcher {
     checkpoint = new Checkpoint(generation.storageAt(settings.get("checkpoint")), settings.get("checkpoint"), settings.get("address"), settings.runFile("checkpoint"));
     processes = new Processes("FAMS_OPS_TRACEBACK=" + System.getenv("FAMS_OPS_TRACEBACK"), settings.usesSpark());
     fileElsewhere = new FileElsewhere(settings, processes, Paths.get(System.getenv().getOrDefault("HOME", System.getProperty("user.home"))), FileElsewhere.sharedRoots());
-    strayState = settings.usesSpark() || settings.get("state").equals("cache") ? null : new StrayState(settings);
+    strayState = settings.usesSpark() || settings.get("state").equals("cache") ? null : new StrayState(settings, Paths.get("/tmp"));
     resources = new Resources(this, processes);
     workload = settings.usesSpark() ? generation.sparkWorkload(this) : new ChildProgram(settings, log, generation.assignment(), versions, processes);
     variables = new Variables(settings, System.getenv());
@@ -138,6 +138,7 @@ public final class Launcher {
     if (program.killReason != null) fail(program.killReason, program.tail.text());
     say("the program has exited with status " + code);
     if (status.recordReportedFailure(program.tail.text())) System.exit(code == 0 ? EXIT_FAILED : code);
+    if (code == 0 && schedule != null) quietly(() -> schedule.noteFinalException(program.tail.finalException()));
     if (isOwnFailure(code, !settings.get("restart").isEmpty()))
       status.recordFailure(program.tail.cause().isEmpty() ? "exit code " + code + " without any output" : program.tail.cause(), program.tail.text());
     System.exit(code);
@@ -201,7 +202,7 @@ public final class Launcher {
   }
 
   private void lookForStrayState() {
-    if (strayState != null && startedNs != 0) quietly(() -> strayState.look(fileElsewhere.path()));
+    if (strayState != null) quietly(() -> strayState.look(fileElsewhere.path()));
   }
 
   private void writeState() {

@@ -26,6 +26,7 @@ final class NamedFiles {
   private static final int MAX_ENTRIES = 2000;
   private static final int MAX_SEARCHES = 20;
   private static final int CHUNK_BYTES = 1 << 16;
+  private static final String NODE_IDENTITY = "fams-ops.json";
   private static final List<String> SKIPPED = Arrays.asList(".fams-ops", ".ssh", ".cache", ".git", "node_modules", "__pycache__");
 
   private final List<Path> roots;
@@ -85,7 +86,8 @@ final class NamedFiles {
   /** One word alone, such as `config`, proves nothing. Numbers, and the name of the application, come from elsewhere. */
   private boolean hasWordsOf(Path file) throws IOException {
     String name = file.getFileName().toString();
-    if (!name.matches("[^.].*\\.[A-Za-z]+")) return false;
+    // People edit the configs of other programs, whose names have common words.
+    if (!name.matches("[^.].*\\.[A-Za-z]+") || name.matches(".*\\.(cfg|conf|env|ini|properties|toml|ya?ml)")) return false;
     int dot = name.lastIndexOf('.');
     if (!isInSources(Arrays.asList(name.substring(dot)))) return false;
     for (String word : name.substring(0, dot).replace(application, "").split("\\P{L}+")) if (!word.isEmpty() && !isInSources(Arrays.asList(word))) return false;
@@ -103,8 +105,8 @@ final class NamedFiles {
           if (known.contains(path) || SKIPPED.contains(String.valueOf(path.getFileName()))) continue;
           // Every JVM keeps its counters there.
           if (String.valueOf(path.getFileName()).startsWith("hsperfdata_")) continue;
-          // That is the checkpoint of another application, as in spark.storage.
-          if (attributes.isDirectory() && Files.exists(path.resolve(Checkpoint.RECORD))) continue;
+          // That is the checkpoint of another application, as in spark.storage, or the data of a node that was added since the start.
+          if (attributes.isDirectory() && (Files.exists(path.resolve(Checkpoint.RECORD)) || Files.exists(path.resolve(NODE_IDENTITY)))) continue;
           if (attributes.isDirectory() && pending.size() < MAX_ENTRIES) pending.addAll(LocalFiles.list(path));
           if (attributes.isRegularFile() && OpenFiles.mayHaveState(path.getFileName())) files.put(path, attributes);
         } catch (IOException | UncheckedIOException e) {

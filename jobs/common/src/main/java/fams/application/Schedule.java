@@ -16,6 +16,7 @@ final class Schedule {
   private static final long FIRST_RETRY_MS = 60_000;
   private static final String PREVIOUS = "previous.";
   private static final String OVERDUE_SINCE = "overdueSince";
+  private static final String FINAL_EXCEPTION = "finalException";
   private static final int MAX_DOUBLINGS = 20;
 
   private final LaunchSettings settings;
@@ -103,10 +104,17 @@ final class Schedule {
     write();
   }
 
+  /** A script without `set -e` exits with 0 after a step has crashed. @param exception with which the output of this run ends, or null */
+  synchronized void noteFinalException(String exception) throws IOException {
+    if (exception != null) record.put(FINAL_EXCEPTION, exception);
+    else if (record.remove(FINAL_EXCEPTION) == null) return;
+    write();
+  }
+
   synchronized Json describe() {
     boolean isOverdue = record.containsKey(OVERDUE_SINCE) && !record.containsKey("failure");
     return new Json().put("everyMs", settings.everyMs()).put("nextAt", Timestamps.iso(isOverdue ? number(OVERDUE_SINCE) : dueAt)).put("startedAt", time("startedAt"))
-        .put("succeededAt", time("succeededAt")).put("failure", record.getProperty("failure"));
+        .put("succeededAt", time("succeededAt")).put("failure", record.getProperty("failure")).put(FINAL_EXCEPTION, record.getProperty(FINAL_EXCEPTION));
   }
 
   private long nextRegularAt() {

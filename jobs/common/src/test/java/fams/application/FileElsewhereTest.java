@@ -77,6 +77,13 @@ public class FileElsewhereTest {
   }
 
   @Test
+  public void ignoresANewNodeAndTheConfigOfAnotherProgram() throws IOException {
+    write(settings.code().resolve("more.py"), "fams-ops orders own.conf");
+    assertNull(foundAfter(home.resolve("kafka-controller/fams-ops.json"), "{}"));
+    assertNull(foundAfter(home.resolve("orders.conf"), "1"));
+  }
+
+  @Test
   public void looksInTheSharedDirectories() throws IOException {
     assertFound(folder.getRoot().toPath().resolve("srv/shop/state.json"), "{}");
   }

@@ -3,6 +3,7 @@ package fams.application;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNull;
 
+import fams.streaming.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -67,35 +68,58 @@ public class StrayStateTest {
     assertNull(superseded.look(null));
   }
 
-  private TemporaryFile startWithTemporary() throws IOException {
-    TemporaryFile temporary = new TemporaryFile(settings, tmp);
-    temporary.beforeStart();
-    return temporary;
+  private String lostBy(StrayState stray, Path elsewhere) throws IOException {
+    stray.look(elsewhere != null && Files.exists(elsewhere) ? elsewhere.toString() : null);
+    Json state = new Json();
+    stray.describe(state);
+    return state.toString().contains("lostFile") ? state.toString().replaceFirst(".*\"path\":\"([^\"]*).*", "$1") : null;
+  }
+
+  /** @return the file that the run reports as lost */
+  private String runWriting(Path file) throws IOException {
+    StrayState stray = new StrayState(settings, tmp);
+    stray.beforeStart(null);
+    write(file);
+    return lostBy(stray, file.startsWith(tmp) ? null : file);
   }
 
   @Test
-  public void reportsATemporaryFileThatHasGoneBetweenTwoRuns() throws IOException {
-    TemporaryFile first = startWithTemporary();
-    Path file = write(tmp.resolve("count.json"));
-    first.look();
-    assertNull(startWithTemporary().lost());
+  public void reportsATemporaryFileThatHasGoneUntilThatIsAccepted() throws IOException {
+    Path file = tmp.resolve("count.json");
+    assertNull(runWriting(file));
     Files.delete(file);
-    TemporaryFile second = startWithTemporary();
-    write(file);
-    second.look();
-    assertEquals(file.toString(), second.lost());
-    assertNull(startWithTemporary().lost());
+    assertEquals(file.toString(), runWriting(file));
+    assertEquals(file.toString(), runWriting(file));
+    Files.delete(settings.runFile("lost-file"));
+    assertNull(runWriting(file));
   }
 
   @Test
   public void missesNoTemporaryFileThatTheProgramHasDeletedOrDoesNotName() throws IOException {
-    TemporaryFile temporary = startWithTemporary();
+    StrayState stray = new StrayState(settings, tmp);
+    stray.beforeStart(null);
     Path other = write(tmp.resolve("other.json"));
     Path own = write(tmp.resolve("count.json"));
-    temporary.look();
+    stray.look(null);
     Files.delete(own);
-    temporary.look();
+    stray.look(null);
     Files.delete(other);
-    assertNull(startWithTemporary().lost());
+    assertNull(runWriting(own));
+  }
+
+  @Test
+  public void missesTheFileOfAScheduledProgramOnlyIfItHasOutlastedARun() throws IOException {
+    for (Path file : Arrays.asList(tmp.resolve("count.json"), folder.newFolder("home").toPath().resolve("count.json"))) {
+      settings = Installation.in(folder.newFolder().toPath().resolve("run").toFile(), "name=billing", "checkpoint=" + checkpoint, "arg.0=count.json", "everyMs=1000");
+      for (int run = 0; run < 2; run++) {
+        assertNull(runWriting(file));
+        Files.delete(file);
+      }
+      assertNull(runWriting(file));
+      assertNull(runWriting(file));
+      Files.delete(file);
+      assertEquals(file.toString(), lostBy(new StrayState(settings, tmp), null));
+      assertEquals(file.toString(), runWriting(file));
+    }
   }
 }
