@@ -31,6 +31,7 @@ final class Checkpoint {
   static final String LITERAL = "hasLiteralPath";
   static final String FAILOVERS = "failovers";
   private static final String FILES = "programFiles";
+  private static final String OUTSIDE = "onlyFilesOutside";
   /** A restore sets it to a file of the program that the backup lacks. The next start removes it. */
   private static final String FILE_ELSEWHERE = "fileElsewhere";
   private final Storage storage;
@@ -132,6 +133,16 @@ final class Checkpoint {
   void noteFiles(boolean hasFiles) throws Hold, IOException {
     String noted = section(FILES).get("");
     if (hasFiles ? noted == null : "kept".equals(noted)) replaceSection(FILES, Collections.singletonMap("", hasFiles ? "kept" : "transient"));
+  }
+
+  /** Remembers whether the files that were noted are all outside this directory. */
+  void noteFilesAreOutside(boolean areOutside) throws Hold, IOException {
+    replaceSection(OUTSIDE, areOutside ? Collections.singletonMap("", "true") : Collections.emptyMap());
+  }
+
+  boolean wereFilesOutside() throws IOException {
+    Properties found = read();
+    return found != null && found.containsKey(OUTSIDE);
   }
 
   /** Whether the record is that of a start on this host. */

@@ -94,7 +94,7 @@ final class Clearance {
     try {
       checkpoint.requireNoLostState(isCache() ? StateMarker.STATELESS : marker, !settings.usesSpark() && hasState());
       if (guardsFiles()) {
-        checkpoint.requireFiles(hasKeptFiles(), launcher.fileElsewhere.lastKnown());
+        checkpoint.requireFiles(hasNotedFiles(), launcher.fileElsewhere.lastKnown());
         checkpoint.requireFileElsewhere();
         lastRun.requireLatest(checkpoint.wasLastUsedHere());
       }
@@ -130,10 +130,20 @@ final class Clearance {
     return settings.everyMs() == 0 ? hasFiles() : StateMarker.hasStateIn(Paths.get(checkpoint.location()), true);
   }
 
+  /** A program that has just been given `every` was noted for the files in its working directory too. */
+  private boolean hasNotedFiles() throws IOException {
+    return checkpoint.wereFilesOutside() ? hasFiles() : hasKeptFiles();
+  }
+
+  private void noteKeptFiles() throws Hold, IOException {
+    checkpoint.noteFilesAreOutside(!StateMarker.hasStateIn(Paths.get(checkpoint.location()), true));
+    checkpoint.noteFiles(true);
+  }
+
   /** Call it at every exit: a program may delete its last file as it ends. */
   void noteFiles() throws Hold, IOException {
     if (!guardsFiles()) return;
-    if (hasKeptFiles()) checkpoint.noteFiles(true);
+    if (hasKeptFiles()) noteKeptFiles();
     else if (hasDeletedOwnFiles()) checkpoint.noteFiles(false);
   }
 
@@ -148,7 +158,7 @@ final class Clearance {
     if (wasWithoutFiles && hasDeletedOwnFiles()) checkpoint.noteFiles(false);
     boolean hasFiles = hasKeptFiles();
     deletedFiles.observe(launcher.processes.list(), Launcher.workingMs());
-    if (hasFiles) checkpoint.noteFiles(true);
+    if (hasFiles) noteKeptFiles();
     wasWithoutFiles = !hasFiles && !deletedFiles.hasAny();
   }
 
@@ -169,7 +179,7 @@ final class Clearance {
   void checkWhileWaiting() throws InterruptedException {
     try {
       checkpoint.requireOwnership();
-      if (guardsFiles()) checkpoint.requireFiles(hasKeptFiles(), null);
+      if (guardsFiles()) checkpoint.requireFiles(hasNotedFiles(), null);
     } catch (Hold reason) {
       await();
     } catch (IOException | RuntimeException e) {

@@ -157,6 +157,15 @@ public class ClearanceTest {
   }
 
   @Test
+  public void aProgramWithFilesInItsWorkingDirectoryCanBeGivenASchedule() throws Exception {
+    runWithState("work/total");
+    noteFiles();
+    assertEquals("starts", decide("everyMs=1000"));
+    Files.delete(base.resolve("work/total"));
+    assertEquals("missing", decide("everyMs=1000"));
+  }
+
+  @Test
   public void aProgramWithoutStateStartsOnANewDisk() throws Exception {
     runWithState("work/output.log");
     installOnEmptyDisk();
