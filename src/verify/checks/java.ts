@@ -1,4 +1,4 @@
-import { asDrift, ok, unknown, warn, remedy, ops, conditional, on, reads, check, facts } from '../../model/checks/check.js';
+import { asDrift, notCompared, ok, unknown, warn, remedy, ops, conditional, on, reads, check, facts } from '../../model/checks/check.js';
 import type { Finding } from '../../model/check.js';
 import type { ComponentName } from '../../model/cluster.js';
 import type { ComponentSpec } from '../../model/component.js';
@@ -6,6 +6,7 @@ import type { HostFacts, ServiceFacts } from '../../model/facts.js';
 import type { PlacedInstance } from '../../model/resolved.js';
 import { deployCommandOf } from '../../registry/specs.js';
 import { installJavaRemedy } from '../java-remedy.js';
+import { isScheduledApplication } from '../../model/queries/applications.js';
 import { scriptedJavaOf } from '../../model/queries/scripted-java.js';
 
 export const hostJava = check({
@@ -89,16 +90,17 @@ function judgeNextStart(
 }
 
 function judgeService(
-  { instance }: PlacedInstance,
+  placed: PlacedInstance,
   { minJava, title }: ComponentSpec,
   { state, pid, runtime }: ServiceFacts,
   { java: installed }: HostFacts,
   common = 0,
 ): Finding {
-  const { component, host } = instance;
+  const { component, host } = placed.instance;
   const target = `${host.name}/${component}`;
   if (state !== 'running' || pid === null) return ok(target, null, 'is not running, so there is no Java to check');
   const inspect = remedy`Check ${on(host.name, reads('ls -l', `/proc/${pid}/exe`))}.`;
+  if (runtime === null && isScheduledApplication(placed)) return notCompared(target, 'its scheduled run may just have ended');
   if (runtime === null) return unknown(target, 'could not determine the Java runtime of the process', inspect);
   const { home, version, major, replaced } = runtime;
   const message = `runs on Java ${version} in ${home}`;

@@ -5,6 +5,7 @@ import { facts as factsSource } from '../../../src/model/checks/check.js';
 import { buildCheckEvidence, perHostEvidenceEntry } from '../../../src/model/checks/evidence.js';
 import type { ServiceFacts } from '../../../src/model/facts.js';
 import { resolveClusterFromInventory } from '../../../src/run/assumed.js';
+import { hostJava } from '../../../src/verify/checks/java.js';
 import { hostOpenFiles } from '../../../src/verify/checks/open-files.js';
 import { hostService } from '../../../src/verify/checks/service.js';
 import { clusterWith, HOSTS, totalsOf } from '../../support/applications/fixtures.js';
@@ -21,6 +22,11 @@ function statusOf(check: Check, service: Partial<ServiceFacts>, every?: string):
 it('says unknown if the open files cannot be read, unless a scheduled run may just have ended', () => {
   expect(statusOf(hostOpenFiles, { openFiles: null })).toBe('unknown');
   expect(statusOf(hostOpenFiles, { openFiles: null }, '1h')).toBe('skip');
+});
+
+it('says unknown if the Java cannot be read, unless a scheduled run may just have ended', () => {
+  expect(statusOf(hostJava, { runtime: null })).toBe('unknown');
+  expect(statusOf(hostJava, { runtime: null }, '1h')).toBe('skip');
 });
 
 it('warns of an application without a process, unless it is between two scheduled runs', () => {
