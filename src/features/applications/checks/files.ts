@@ -21,6 +21,6 @@ export function judgeFiles({ application, placed, host, target }: Observed, stat
   }
   if (state.lostFile === undefined) return null;
   const message = `has lost its file ${escapeInvisibleChars(state.lostFile.path)}, which was deleted while it was not running`;
-  const fix = remedy`If that was state, put it back if you can, and keep it in FAMS_OPS_CHECKPOINT from now on. Once the program has started without it, this warning ends with ${on(host.host, changes('rm', state.lostFile.acceptFile))}.`;
+  const fix = remedy`If that was state, put it back if you can, and keep it in FAMS_OPS_CHECKPOINT from now on. Once the program has started without it, this warning ends with ${conditional(on(host.host, changes('rm', state.lostFile.acceptFile)))}.`;
   return warn(target, 'without-file', message, fix);
 }
