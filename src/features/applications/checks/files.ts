@@ -16,7 +16,7 @@ export function judgeFiles({ application, placed, host, target }: Observed, stat
   if (state.supersededFile !== undefined) {
     const { earlier, current } = state.supersededFile;
     const message = `no longer writes to ${escapeInvisibleChars(earlier)}, and has begun ${escapeInvisibleChars(current)}`;
-    const fix = remedy`If it needs that state, run ${conditional(changes('fams-ops stop', application.name))}, move the earlier file in place of the new one on ${host.host}, and run ${conditional(ops.launch)}; it then lacks what was processed meanwhile. Otherwise delete the earlier file, or touch it if the program still reads it.`;
+    const fix = remedy`If it needs that state, run ${conditional(changes('fams-ops stop', application.name))}, move the earlier file to the new path on ${host.host} after setting the new file aside, and run ${conditional(ops.launch)}; it then lacks what was processed meanwhile. Otherwise touch the earlier file, which ends this warning.`;
     return warn(target, 'without-file', message, fix);
   }
   if (state.lostFile === undefined) return null;
