@@ -16,8 +16,15 @@ import { coreUsageOf } from '../spark/master-status.js';
 import { calculatorLog } from './checks/log.js';
 import { calculatorSite } from './checks/site.js';
 
-/** Long enough for the first batch on cold JVMs, plus the 6 s until the lock of a killed driver expires. */
+/** For each step of a start. Long enough on cold JVMs, plus the 6 s until the lock of a killed driver expires. */
 const READY_TIMEOUT_MS = 180_000;
+
+/** The steps before the first batch: the JVM starts, it registers with the master, and it gets an executor. */
+function startupStepsLeft({ state }: JobStateReply): number {
+  if (state === null) return 3;
+  if (state.appId === undefined) return 2;
+  return state.reason === undefined ? 0 : 1;
+}
 
 export const createCalculatorRuntime = ({ job, master }: JobStateReader & SparkMasterStatusReader): ComponentRuntime => ({
   name: HOT_LIST_JOB,
@@ -32,7 +39,8 @@ export const createCalculatorRuntime = ({ job, master }: JobStateReader & SparkM
         const isProcessing = replies.some(({ state }) => state?.state === 'counting' && state.batchTime !== undefined);
         const awaited = replies.filter(({ host }) => hosts.includes(host));
         const settled = awaited.every(({ state }) => state !== null && (state.state === 'counting' || state.state === 'standby'));
-        return { done: isProcessing && settled, detail: replies.map(formatJobStateReply).join('; ') };
+        const left = Math.min(...replies.map(startupStepsLeft));
+        return { done: isProcessing && settled, left, detail: replies.map(formatJobStateReply).join('; ') };
       },
     };
   },
@@ -84,6 +92,8 @@ export class SparkCoreWaitTimeout {
     const { active, detail } = summarizeSparkMasters(await querySparkMasters(resolved, live, REQUEST_TIMEOUT_MS, this.master));
     const hasWorker = active?.workers.some(({ state }) => state === 'ALIVE') === true;
     if (active !== null && !hasWorker && elapsedMs - this.waitingSinceMs < WORKER_WAIT_TIMEOUT_MS) return;
+    // An application is RUNNING once it has been granted cores, so its executor is only slow to start.
+    if (hasWorker && active.apps.some(({ id, state }) => id === waiting.state?.appId && state === 'RUNNING')) return;
     const usage = active === null ? `no Spark master is active (${detail})` : describeCoreUsage(resolved, active);
     throw new AppError('NOT_READY', `The calculator on ${waiting.host} is waiting for cores: ${usage}.`, {
       where: { host: waiting.host },

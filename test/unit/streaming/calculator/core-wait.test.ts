@@ -3,11 +3,13 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { afterEach, expect, it } from 'vitest';
-import { SparkCoreWaitTimeout } from '../../../../src/features/streaming/calculator/live.js';
+import { afterEach, describe, expect, it } from 'vitest';
+import { createCalculatorRuntime, SparkCoreWaitTimeout } from '../../../../src/features/streaming/calculator/live.js';
+import { waitUntil } from '../../../../src/apply/wait.js';
 import { querySparkMaster } from '../../../../src/features/streaming/spark/live/masters.js';
 import { openTcp } from '../../../../src/hosts/tcp.js';
 import type { LiveCluster } from '../../../../src/model/live.js';
+import type { StreamingJobState } from '../../../../src/model/streaming.js';
 import { STANDBY, streamingCluster } from '../../../support/fixtures/evidence-streaming.js';
 
 const servers: Server[] = [];
@@ -61,4 +63,34 @@ it('waits longer for a worker that the master has dropped, and then does not bla
   await poll(0);
   await poll(149_000);
   await expect(poll(150_000)).rejects.toMatchObject({ todo: [expect.stringContaining('why the master has no worker'), expect.anything()] });
+});
+
+describe('a calculator that starts slowly', () => {
+  const appId = 'app-20261127134531-0000';
+  const registering = { ...STANDBY, state: 'starting', reason: 'registering with the master' };
+  const awaitingExecutor = { ...STANDBY, state: 'waiting-for-cores', appId, reason: 'no executor yet' };
+  const firstBatch = { ...STANDBY, state: 'starting', appId };
+  const counting = { ...STANDBY, state: 'counting', appId, batchTime: '2026-11-23T10:00:08Z' };
+
+  /** Each state lasts 150 s, and the last one for ever. */
+  async function waitThrough(...states: readonly StreamingJobState[]): Promise<string> {
+    const net = await live();
+    let now = 0;
+    const clock = { now: () => now, sleep: (ms: number) => Promise.resolve(void (now += ms)) };
+    const stateNow = () => states[Math.min(Math.floor(now / 150_000), states.length - 1)] ?? null;
+    const runtime = createCalculatorRuntime({
+      job: ({ instance }) => Promise.resolve({ host: instance.host.name, state: stateNow(), reason: '' }),
+      master: querySparkMaster,
+    });
+    const gate = runtime.ready(streamingCluster, ['a', 'b']);
+    return waitUntil({ ...gate, clock, signal: net.signal, sink: () => undefined, todo: [], poll: () => gate.poll(net, now) });
+  }
+
+  it('is awaited while it advances, and is not said to lack the cores that it holds itself', async () => {
+    await expect(waitThrough(registering, awaitingExecutor, firstBatch, counting)).resolves.toBe('a: counting; b: counting');
+  });
+
+  it('times out when its executor never comes', async () => {
+    await expect(waitThrough(registering, awaitingExecutor)).rejects.toMatchObject({ code: 'GATE_TIMEOUT' });
+  });
 });
