@@ -55,6 +55,8 @@ export type WorkloadImpactKind =
   | 'service-absent'
   | 'hot-list-late'
   | 'hot-list-input'
+  | 'hot-list-malformed'
+  | 'hot-list-site'
   | 'connector-stopped'
   | 'connector-behind'
   | 'connector-skips'

@@ -126,6 +126,8 @@ export const WORKLOAD_WORDINGS: Readonly<Record<WorkloadImpactKind, Wording>> = 
   'service-absent': minor((targets) => are(components(targets), `not installed on ${hosts(targets)}`)),
   'hot-list-late': minor(() => 'the hot list lags behind'),
   'hot-list-input': minor(() => 'the hot list gets no new views'),
+  'hot-list-malformed': minor(() => 'the hot list leaves out malformed records'),
+  'hot-list-site': minor(() => 'the public hot list is empty or outdated'),
   'connector-stopped': minor(connectors('is not running', 'are not running')),
   'connector-behind': minor(connectors('is stalled or lags behind', 'are stalled or lag behind')),
   'connector-skips': minor(connectors('skips records', 'skip records')),

@@ -10,7 +10,8 @@ import type { ServiceFacts } from '../../../src/model/facts.js';
 import { COUNTING, PRODUCING, reportLines, reportsOf, STANDBY, streamingCluster } from '../../support/fixtures/evidence-streaming.js';
 import { calculatorRecords } from '../../../src/features/streaming/calculator/checks/records.js';
 import { calculatorPublish, type PublishedList } from '../../../src/features/streaming/calculator/checks/publish.js';
-import { read } from '../../support/fixtures/evidence.js';
+import { healthy, metadata, read, reportsOf as reportsFrom, resolvedCluster, topic, withCluster } from '../../support/fixtures/evidence.js';
+import { kafkaTopics } from '../../../src/kafka/checks/topics.js';
 import { calculatorLog } from '../../../src/features/streaming/calculator/checks/log.js';
 import { calculatorSite } from '../../../src/features/streaming/calculator/checks/site.js';
 
@@ -88,6 +89,14 @@ describe('calculator.lag', () => {
     );
     expect(lag(undefined)).toMatch(/^unknown a\/calculator/);
   });
+});
+
+it('advises a new topic for a hot list topic that has grown, because the inventory would refuse its size', () => {
+  const name = streamingCluster.cluster.streaming.calculator.output;
+  const grown = metadata(resolvedCluster({ topics: [{ ...topic(name), partitions: 2 }] }));
+  const cluster = resolvedCluster({ topics: [{ ...topic(name), partitions: 1 }] });
+  const [report] = reportsFrom(kafkaTopics, withCluster(healthy(cluster), 'metadata', read(grown)), cluster);
+  expect(report?.fix).toContain('Set streaming.calculator.output to a new topic');
 });
 
 describe('calculator.records', () => {

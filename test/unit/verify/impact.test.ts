@@ -85,6 +85,16 @@ it.each([
   });
 });
 
+it.each([
+  ['calculator.records', null, 'the hot list leaves out malformed records'],
+  ['calculator.log', 'stopped', 'the hot list gets no new views'],
+  ['calculator.log', 'filtered', 'the hot list gets no new views'],
+  ['calculator.site', null, 'the public hot list is empty or outdated'],
+])('names the hot list for the warning %s %s', (id, value, text) => {
+  const found = [{ ...finding('warn', id, 'n1/calculator', value), tier: 'streaming' } as const];
+  expect(impactIn(healthy(resolved), found)).toEqual({ headline: `${text}. Kafka is healthy.`, isUrgent: false });
+});
+
 it('names a suspended producer', () => {
   const found = [{ ...finding('warn', 'host.service', 'n1/producer', 'suspended'), tier: 'streaming' } as const];
   expect(impactIn(healthy(resolved), found).headline).toBe('producer is suspended on n1. Kafka is healthy.');

@@ -67,6 +67,7 @@ export const calculatorLog = check({
   subject: 'applications',
   dependsOn: [SPARK_MASTER, SPARK_WORKER, HOT_LIST_JOB],
   limits: LIMITS,
+  impact: ({ value }) => (value === 'stopped' || value === 'filtered' ? 'hot-list-input' : null),
   explain:
     'Warns if an access log that arrived in at least three batches has been silent for silentMinutes, and for pauseFactor times its ' +
     'usual pause: the median of the longest pauses of seven days. It also warns if more than filteredPercent of the last 1,000 ' +

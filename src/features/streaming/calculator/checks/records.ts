@@ -31,6 +31,7 @@ export const calculatorRecords = check({
   of: HOT_LIST_JOB,
   dependsOn: [SPARK_MASTER, SPARK_WORKER, HOT_LIST_JOB],
   limits: LIMITS,
+  impact: { warn: 'hot-list-malformed' },
   explain:
     'Warns if more than warnPercent of the last 1,000 records were malformed, and shows the beginning of one. Until a calculator has ' +
     "read minRecords since its start, it judges the day's records, if there are that many. Late and filtered records are not " +

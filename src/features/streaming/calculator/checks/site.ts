@@ -17,6 +17,7 @@ export const calculatorSite = check({
   subject: 'applications',
   dependsOn: [SPARK_MASTER, SPARK_WORKER, HOT_LIST_JOB],
   limits: LIMITS,
+  impact: { warn: 'hot-list-site' },
   explain:
     'With streaming.calculator.publish.site, warns if the last request has failed for at least half of the listed pages, or for ' +
     'half of the leading pages while none is listed. The known titles then stay. It also warns if the public list is empty ' +
