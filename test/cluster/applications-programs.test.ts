@@ -274,7 +274,7 @@ describeCluster(
     });
 
     it('reports a scheduled script that hides a crash, or that loses a file in the home directory', async () => {
-      const script = 'printf . >>~/mark.db; [ ! -e broken ] || echo "KeyError: 1"; true\n';
+      const script = 'printf . >>~/mark.db; [ ! -e broken ] || no-such-step; seq 9\n';
       await launchScript('step.sh', script, { every: '8s' });
       await faults.run(1, ['touch', `${work}/broken`]);
       await expect.poll(finding, POLL).toMatchObject({ status: 'warn', value: 'run-failed' });

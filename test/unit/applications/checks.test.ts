@@ -73,7 +73,7 @@ it.each<[RegExp, Parameters<typeof problems>]>([
   ],
   [/^warn: .* background processes/, [FINISHED, { hasLeftProcesses: true }]],
   [/^warn: has exited with 0 and is not restarted/, [FINISHED, { hasRunLong: true }]],
-  [/^warn: has exited with 0 .* its output ends with KeyError: 1/, [FINISHED, { lastException: 'KeyError: 1' }]],
+  [/^warn: has exited with 0 .* it has printed KeyError: 1/, [FINISHED, { lastException: 'KeyError: 1' }]],
   [/^warn: has been running without 1 of the processes/, [{}, { lostWorkers: { count: 1, ms: 90_000 } }]],
   [/^warn: .* without a thread .* ValueError/, [{}, { lostThread: { exception: 'ValueError', ms: 90_000 } }]],
   [/^crit: has failed 3 times in a row in the loop .* KeyError/, [{}, { failingLoop: { failures: 3, cause: 'KeyError: 1' } }]],

@@ -59,7 +59,7 @@ const applicationState = check({
     'because its checkpoint is missing or does not fit the cluster, or because it has filled the disk of a broker. With ready, it is critical if ' +
     'the probe has failed for unreadySeconds. So is a script whose loop has failed three times in a row. It warns if a program without Spark and without restart has exited with 0 after an exception or has ever run for a minute, if it has lacked one of the worker processes or threads that it started with for lostWorkerSeconds, if a Java program has had only idle executors for idleSeconds, if a file of its state was deleted while it has it open, was begun anew in another place, or has gone between two runs, if an update is unfinished, or has failed, so that an earlier version runs, ' +
     'and if a rebuild, a restore or a failover has left the application to "fams-ops launch". On a standby, and before the first launch of a new ' +
-    'cluster, the check is skipped. With every, a failed run is critical, and one whose output ends with an exception is a warning. A run that is overdueSeconds late is a warning, and critical ' +
+    'cluster, the check is skipped. With every, a failed run is critical, and one that has exited with 0 after an exception is a warning. A run that is overdueSeconds late is a warning, and critical ' +
     'after another interval.',
   impact: impactOfState,
   judge: ({ facts }, resolved, placed, limits) =>
@@ -151,9 +151,7 @@ function judgeFinished({ application, host, paths, target }: Observed): Finding 
   }
   // A consumer in a pipeline, or one that catches every error, also exits with 0. A restart could make an import run twice.
   const doubt =
-    last?.lastException === undefined
-      ? last?.hasRunLong === true && 'it used to keep running'
-      : `its output ends with ${last.lastException}`;
+    last?.lastException === undefined ? last?.hasRunLong === true && 'it used to keep running' : `it has printed ${last.lastException}`;
   if (doubt !== false && application.isMeantToEnd !== true) {
     const fix = remedy`If it should keep running, give it restart: always and run ${conditional(ops.launch)}. If it is meant to end, give it restart: on-failure, which does not run it again.`;
     return warn(target, 'ended', `has exited with 0 and is not restarted, although ${doubt}`, fix);

@@ -25,7 +25,7 @@ export function judgeSchedule(schedule: ScheduleState, subject: Subject, overdue
   }
   const lateMs = ageByHostClockMs(nextAt, host);
   if (lateMs <= overdueSeconds * 1000 && finalException !== undefined) {
-    const message = `its last run has exited with 0, but its output ends with ${escapeInvisibleChars(finalException)}; ${next}`;
+    const message = `its last run has exited with 0, but has printed ${escapeInvisibleChars(finalException)}; ${next}`;
     const fix = remedy`Check ${ops.logs(component)}, and fix the cause; this passes with the next clean run. In a shell script, add set -e, so that a failed run is repeated.`;
     return warn(target, 'run-failed', message, fix);
   }

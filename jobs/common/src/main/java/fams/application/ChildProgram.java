@@ -216,7 +216,7 @@ final class ChildProgram implements Workload {
     if (idleSince > 0 && isRunning()) state.put("idleMs", System.currentTimeMillis() - idleSince);
     String streams = Processes.read(scratch, StreamsWatch.FILE);
     if (isRunning()) state.raw("lostThread", lostThread()).raw("streams", streams.isEmpty() ? null : streams);
-    if (process != null && !isRunning()) state.put("lastException", tail.finalException());
+    if (process != null && !isRunning()) state.put("lastException", hiddenFailure());
     String problem = probe == null || !isRunning() ? null : readiness.problem();
     if (problem != null) {
       state.put("reason", problem).put("unreadyMs", Launcher.workingMs() - readiness.sinceMs());
@@ -230,6 +230,11 @@ final class ChildProgram implements Workload {
     } catch (IOException e) {
       // The process has just ended.
     }
+  }
+
+  /** The exception that an exit status of 0 may hide; null if there is none. A script without `set -e` goes on after a step has crashed. */
+  String hiddenFailure() {
+    return settings.get("kind").equals("command") && tail.crash() != null ? tail.crash() : tail.finalException();
   }
 
   /** Null if none is lost. */

@@ -95,7 +95,9 @@ final class FileElsewhere {
     DiskWrites.Writing writing = diskWrites.observe(running.isEmpty() ? 0 : processes.writtenBytes(true), System.nanoTime());
     String earlier = path();
     if (earlier != null) {
-      if (!named.hasChanged(Paths.get(earlier)) || writing != DiskWrites.Writing.NO) return;
+      if (!named.hasChanged(Paths.get(earlier))) return;
+      boolean isOfAnother = named.hasOwnNamesake(Paths.get(earlier)) && !earlier.equals(OpenFiles.findOutside(known, running));
+      if (writing != DiskWrites.Writing.NO && !isOfAnother) return;
       found = null;
       hasOtherWriter = true;
       Files.deleteIfExists(record);

@@ -138,7 +138,7 @@ public final class Launcher {
     if (program.killReason != null) fail(program.killReason, program.tail.text());
     say("the program has exited with status " + code);
     if (status.recordReportedFailure(program.tail.text())) System.exit(code == 0 ? EXIT_FAILED : code);
-    if (code == 0 && schedule != null) quietly(() -> schedule.noteFinalException(program.tail.finalException()));
+    if (code == 0 && schedule != null) quietly(() -> schedule.noteFinalException(program.hiddenFailure()));
     if (isOwnFailure(code, !settings.get("restart").isEmpty()))
       status.recordFailure(program.tail.cause().isEmpty() ? "exit code " + code + " without any output" : program.tail.cause(), program.tail.text());
     System.exit(code);

@@ -36,6 +36,7 @@ final class NamedFiles {
   /** The files that the code does not name; true once their words were searched for too. */
   private final Map<Path, Boolean> unnamed = new HashMap<>();
   private Map<Path, BasicFileAttributes> last = new HashMap<>();
+  private long startedMs = Long.MAX_VALUE;
 
   /** @param known the directories whose files are accounted for @param sources the program's code and settings */
   NamedFiles(List<Path> roots, List<Path> known, List<Path> sources, String application) {
@@ -47,19 +48,25 @@ final class NamedFiles {
 
   /** Notes the files as they are, just before the program starts. */
   void remember() {
+    startedMs = System.currentTimeMillis();
     last = list();
+  }
+
+  /** Whether the program writes a file of that name in its own directories, which explains why its code has the name. */
+  boolean hasOwnNamesake(Path file) {
+    return known.stream().anyMatch(directory -> directory.resolve(file.getFileName()).toFile().lastModified() >= startedMs);
   }
 
   /** @return a file that the program has written since the last call of either method, or null */
   Path findWritten(DiskWrites.Writing writing) {
     Map<Path, BasicFileAttributes> before = last;
-    remember();
+    last = list();
     if (writing == DiskWrites.Writing.NO) return null;
     boolean hasWrittenToDisk = writing == DiskWrites.Writing.YES;
     for (Map.Entry<Path, BasicFileAttributes> entry : last.entrySet()) {
       Path file = entry.getKey();
       try {
-        if (!isWritten(before.get(file), entry.getValue()) || unnamed.size() >= MAX_SEARCHES || !Files.isWritable(file)) continue;
+        if (!isWritten(before.get(file), entry.getValue()) || unnamed.size() >= MAX_SEARCHES || !Files.isWritable(file) || hasOwnNamesake(file)) continue;
         if (!unnamed.containsKey(file) && isInSources(spellingsOf(file))) return file;
         boolean wasSearched = unnamed.getOrDefault(file, false);
         if (hasWrittenToDisk && !wasSearched && hasWordsOf(file)) return file;

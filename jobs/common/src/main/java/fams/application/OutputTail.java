@@ -21,7 +21,9 @@ final class OutputTail {
   private static final Pattern NODE_CRASH = Pattern.compile("^Node\\.js v\\d");
 
   private final Deque<String> lines = new ArrayDeque<>();
+  private final CrashedStep steps = new CrashedStep();
   private long count;
+  private String crash;
 
   /** @param line without secrets, because it may be cut within one */
   synchronized void add(String line) {
@@ -30,6 +32,14 @@ final class OutputTail {
     if (lines.size() == MAX_LINES) lines.removeFirst();
     count++;
     lines.add(text.substring(0, Math.min(text.length(), MAX_LINE_CHARS)));
+    if (crash != null) return;
+    if (steps.isCause(lines.getLast(), Character.isWhitespace(line.charAt(0)))) crash = lines.getLast();
+    else if (NODE_CRASH.matcher(text).lookingAt()) crash = exceptionInLast(MAX_LINES);
+  }
+
+  /** Why the first process has crashed, anywhere in the output; null if none has. */
+  synchronized String crash() {
+    return crash;
   }
 
   synchronized String text() {

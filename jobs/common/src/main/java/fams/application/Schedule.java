@@ -104,7 +104,7 @@ final class Schedule {
     write();
   }
 
-  /** A script without `set -e` exits with 0 after a step has crashed. @param exception with which the output of this run ends, or null */
+  /** @param exception that this run has printed although it has exited with 0, or null */
   synchronized void noteFinalException(String exception) throws IOException {
     if (exception != null) record.put(FINAL_EXCEPTION, exception);
     else if (record.remove(FINAL_EXCEPTION) == null) return;

@@ -9,9 +9,9 @@ import java.nio.file.Paths;
 final class VanishedFile {
   private static final String KEPT = "kept";
 
-  /** Has the file's path for as long as the program leaves it there, and then KEPT if it counts. */
+  /** Has the file's path, and then KEPT if it counts. */
   private final Path record;
-  /** The output of a scheduled program is often collected after each run, so its file counts only once a later run has found it. */
+  /** The output of a scheduled program is often collected after each run, so after one loss its file counts only once a later run has found it. */
   private final boolean isScheduled;
 
   VanishedFile(Path record, boolean isScheduled) {
@@ -26,8 +26,11 @@ final class VanishedFile {
   }
 
   void beforeStart() throws IOException {
-    if (!exists()) Files.deleteIfExists(record);
-    else if (lines().length == 1) LocalFiles.replace(record, lines()[0] + "\n" + KEPT, true);
+    String[] lines = lines();
+    if (exists()) {
+      if (lines.length == 1) write(lines[0], true);
+    } else if (!isScheduled) Files.deleteIfExists(record);
+    else if (lines.length == 2) write(lines[0], false);
   }
 
   boolean exists() throws IOException {
@@ -38,8 +41,14 @@ final class VanishedFile {
   /** Call it at every exit too, because a program may delete its file as it ends. @param file null if it has none now */
   void note(String file) throws IOException {
     String[] lines = lines();
-    if (file == null) Files.deleteIfExists(record);
-    else if (lines.length == 0 || !lines[0].equals(file)) LocalFiles.replace(record, isScheduled ? file : file + "\n" + KEPT, true);
+    boolean counts = !isScheduled || lines.length != 1;
+    if (file == null) {
+      if (counts) Files.deleteIfExists(record);
+    } else if (lines.length == 0 || !lines[0].equals(file)) write(file, counts);
+  }
+
+  private void write(String file, boolean counts) throws IOException {
+    LocalFiles.replace(record, counts ? file + "\n" + KEPT : file, true);
   }
 
   private String[] lines() throws IOException {

@@ -114,6 +114,24 @@ public class FileElsewhereTest {
   }
 
   @Test
+  public void ignoresTheNamesakeOfAFileThatTheProgramWritesInItsOwnDirectory() throws IOException {
+    Path own = folder.newFolder("checkpoint").toPath().resolve("state.json");
+    settings = Installation.in(folder.newFolder("other", "run"), "name=billing", "checkpoint=" + own.getParent(), "arg.0=state.json");
+    Path other = home.resolve("agent/state.json");
+    FileElsewhere elsewhere = start();
+    write(own, "from an earlier version");
+    write(other, "1");
+    elsewhere.look();
+    assertEquals(other.toString(), elsewhere.path());
+    Files.setLastModifiedTime(own, FileTime.fromMillis(System.currentTimeMillis()));
+    for (String content : Arrays.asList("2", "3")) {
+      write(other, content);
+      elsewhere.look();
+      assertNull(elsewhere.path());
+    }
+  }
+
+  @Test
   public void remembersItUntilItIsGone() throws IOException {
     Path file = home.resolve("state.json");
     foundAfter(file, "{}");

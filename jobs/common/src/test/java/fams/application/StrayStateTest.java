@@ -79,6 +79,7 @@ public class StrayStateTest {
   private String runWriting(Path file) throws IOException {
     StrayState stray = new StrayState(settings, tmp);
     stray.beforeStart(null);
+    stray.look(Files.exists(file) && !file.startsWith(tmp) ? file.toString() : null);
     write(file);
     return lostBy(stray, file.startsWith(tmp) ? null : file);
   }
@@ -108,9 +109,14 @@ public class StrayStateTest {
   }
 
   @Test
-  public void missesTheFileOfAScheduledProgramOnlyIfItHasOutlastedARun() throws IOException {
+  public void missesTheFileOfAScheduledProgramOnceAndThenOnlyIfItHasOutlastedARun() throws IOException {
     for (Path file : Arrays.asList(tmp.resolve("count.json"), folder.newFolder("home").toPath().resolve("count.json"))) {
       settings = Installation.in(folder.newFolder().toPath().resolve("run").toFile(), "name=billing", "checkpoint=" + checkpoint, "arg.0=count.json", "everyMs=1000");
+      assertNull(runWriting(file));
+      Files.delete(file);
+      assertEquals(file.toString(), runWriting(file));
+      Files.delete(settings.runFile("lost-file"));
+      Files.delete(file);
       for (int run = 0; run < 2; run++) {
         assertNull(runWriting(file));
         Files.delete(file);
