@@ -203,7 +203,7 @@ function requireKafkaReady({ metadata, resolved }: ClusterObservation): void {
   if (missing.length === 0) return;
   const undeclared = missing.filter((name) => !declared.includes(name));
   const declareFirst = [
-    `Add ${undeclared.map((name) => `{ name: ${name} }`).join(' and ')} to topics in the inventory, then run "fams-ops provision".`,
+    `Add ${undeclared.map((name) => `{ name: ${name}${name === calculator.output ? ', partitions: 1' : ''} }`).join(' and ')} to topics in the inventory, then run "fams-ops provision".`,
     'If you do not want the example jobs, set streaming: false.',
   ];
   throw new AppError('NOT_READY', `Missing topics: ${missing.join(', ')}. Nothing was changed.`, {
