@@ -12,3 +12,4 @@ export { maxJavaOf, minPythonOf, namedSparkReleaseOf, perSparkRelease, sparkMino
 export { streamingSpecsFor } from './specs.js';
 export { HOT_LIST_CHANGES, HOT_LIST_EFFECTS } from './hot-list/actions.js';
 export { formatFilterReasons } from './hot-list/record-counts.js';
+export { isSendingSamples } from './producer/samples.js';

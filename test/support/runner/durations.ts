@@ -28,6 +28,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/applications-lost-host': 500,
   'cluster/applications-missed-records': 150,
   'cluster/applications-files': 300,
+  'cluster/hot-list-restore': 300,
   'cluster/hot-list-site': 900,
   'cluster/hot-list-titles': 700,
   'cluster/incidents-guards': 1200,

@@ -17,7 +17,7 @@ import { findUnmanagedAccess, readDenialsOf, restoreAccess, type UnmanagedAccess
 import { restoredPartitionsOf, RestoreLedger, restoreRecords, type RestoredPartition } from './restore/apply.js';
 import { selectTopics } from './restore/choose.js';
 import { groupsOf, restoreGroups, type RestoredGroup } from './restore/groups.js';
-import { restoreHotList } from './restore/hot-list.js';
+import { planHotList, restoreHotList, type HotListPlan } from './restore/hot-list.js';
 import { combineBackups } from './restore/pair.js';
 import { recordsToWrite, type RestoreRequest } from './restore/plan-topic.js';
 import { planRestore, type RestorePlan } from './restore/plan.js';
@@ -142,6 +142,7 @@ interface PreparedRestore {
   readonly result: RestoreResult;
   /** The ACLs that are restored before the records, also without --acls. */
   readonly denials: readonly Acl[];
+  readonly hotListPlan: HotListPlan;
 }
 
 async function prepare(opened: BackupWithPeers, options: RestoreOptions, target: RestoreTarget): Promise<PreparedRestore> {
@@ -150,6 +151,7 @@ async function prepare(opened: BackupWithPeers, options: RestoreOptions, target:
     staged.has(options.as ?? topic) ? target.records.get(options.as ?? topic)?.backup : undefined;
   const backup = combineBackups(opened, { ...options, cluster: target.resolved.cluster.name, begunFrom });
   const plan = await withProgressMessage(target.sink, 'Planning the restore', () => planRestore(backup, options, target));
+  const hotListPlan = await planHotList(plan.topics, target);
   const { access, notes } = await findUnmanagedAccess(backup.manifest, target);
   // In the source cluster itself, a missing ACL was removed on purpose. In an open one, a first ACL would shut out every other client.
   const needsDenials = backup.identity.clusterId !== target.ids.cluster && target.resolved.cluster.access !== 'open';
@@ -181,11 +183,12 @@ async function prepare(opened: BackupWithPeers, options: RestoreOptions, target:
     access: { ...access, acls: access.acls.filter((acl) => !denials.includes(acl)), restored: options.acls },
     notes: [
       ...plan.notes,
+      ...hotListPlan.notes,
       ...notes,
       ...denials.map((acl) => `This ACL is restored with its topic: ${escapeInvisibleChars(formatAcl(acl))}`),
     ],
   };
-  return { plan, result, denials };
+  return { plan, result, denials, hotListPlan };
 }
 
 /** Plans again, because another run may have changed the cluster before the lock was acquired. */
@@ -196,7 +199,8 @@ async function apply(
 ): Promise<{ readonly result: RestoreResult; readonly isComplete: boolean }> {
   const began = target.clock.now();
   const now = (): number => target.now + target.clock.now() - began;
-  const { plan, result, denials } = await prepare(backup, options, target);
+  const { plan, result, denials, hotListPlan } = await prepare(backup, options, target);
+  await hotListPlan.discardTotals();
   if (denials.length > 0) await restoreAccess({ acls: denials, quotas: [] }, target);
   const ledger = new RestoreLedger(target);
   if (plan.topics.length > 0) await restoreRecords(plan.topics, ledger, target, !options.staging);

@@ -16,6 +16,11 @@ const linesOf = (snapshot: Buffer): readonly string[] =>
 
 export const snapshotEpochOf = (snapshot: Buffer): number => Number(linesOf(snapshot)[0]?.split(' ')[1]);
 
+export function withEpoch(snapshot: Buffer, epoch: number): Buffer {
+  const [header = '', ...rest] = linesOf(snapshot);
+  return gzipSync(Buffer.from([header.split(' ').with(1, String(epoch)).join(' '), ...rest].join('\n'), 'latin1'));
+}
+
 /** The offsets that the snapshot has counted in one partition: from `from` up to, but not including, `next`. */
 export interface CountedRange {
   readonly partition: number;

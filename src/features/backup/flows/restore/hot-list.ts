@@ -1,14 +1,55 @@
 // Restores the calculator's snapshot, which refers to source offsets.
+import { AppError } from '../../../../errors/app-error.js';
+import { isServiceActive } from '../../../../service-files/actions.js';
+import { HOT_LIST_JOB, PRODUCER_JOB } from '../../../../model/queries/jobs.js';
 import { HOT_LIST_SNAPSHOT_TOPIC } from '../../../../model/queries/internal-topics.js';
-import { countedRangesOf, withCountedRanges, type CountedRange } from '../../../streaming/index.js';
-import { hasOwnSnapshot, installSnapshot } from '../../../streaming/live.js';
-import { translateOffsets, type TopicRestore } from './plan-topic.js';
+import { countedRangesOf, isSendingSamples, withCountedRanges, type CountedRange } from '../../../streaming/index.js';
+import { discardOwnSnapshot, hasOwnSnapshot, installSnapshot } from '../../../streaming/live.js';
+import { recordsToWrite, translateOffsets, type TopicRestore } from './plan-topic.js';
 import type { RestoreTarget } from './target.js';
 
 export interface HotListOutcome {
   /** `failed`: the calculator would count the restored records again. */
   readonly outcome: 'restored' | 'skipped' | 'failed';
   readonly note: string;
+}
+
+export interface HotListPlan {
+  readonly notes: readonly string[];
+  /** Call it before any record is written, so that a run that is interrupted leaves no offsets of the earlier topic. */
+  readonly discardTotals: () => Promise<void>;
+}
+
+const hasSnapshotTopic = ({ metadata }: RestoreTarget): boolean => metadata.topics.some(({ name }) => name === HOT_LIST_SNAPSHOT_TOPIC);
+
+/**
+ * If the calculator's input is restored from its beginning, its offsets would skip new records or count restored ones twice.
+ * @throws AppError NOT_READY if the producer or the calculator runs, and would disturb the restore
+ */
+export async function planHotList(topics: readonly TopicRestore[], target: RestoreTarget): Promise<HotListPlan> {
+  const { resolved, facts } = target;
+  const { calculator, producer } = resolved.cluster.streaming;
+  const input = topics.find(
+    ({ name, isFinished, partitions }) => name === calculator.topic && !isFinished && partitions.every(({ first, from }) => from === first),
+  );
+  const isWritten = (name: string): boolean => topics.some((topic) => topic.name === name && recordsToWrite(topic) > 0);
+  const isCalculatorActive = [...facts.values()].some(({ services }) => isServiceActive(services[HOT_LIST_JOB]));
+  const running = [
+    ...(isWritten(producer.topic) && isSendingSamples(resolved, facts) ? [PRODUCER_JOB] : []),
+    ...(isCalculatorActive && (input !== undefined || isWritten(calculator.output)) ? [HOT_LIST_JOB] : []),
+  ];
+  if (running.length > 0)
+    throw new AppError('NOT_READY', `Topics of this restore are in use by the ${running.join(' and the ')}. Nothing was changed.`, {
+      todo: [`Run "fams-ops stop ${running.join(' ')}", then the same command again, and then "fams-ops launch".`],
+    });
+  if (input === undefined || !hasSnapshotTopic(target) || !(await hasOwnSnapshot(target)))
+    return { notes: [], discardTotals: () => Promise.resolve() };
+  const bounds = input.partitions.map(({ partition, first }) => ({ partition, first, end: first }));
+  const instead = input.copy.hotList === null ? 'it counts the restored records instead' : 'those of the backup replace them';
+  return {
+    notes: [`The calculator's totals belong to the earlier records of ${input.name}, so ${instead}.`],
+    discardTotals: () => target.retrier.run(() => discardOwnSnapshot(target, bounds)),
+  };
 }
 
 /** @returns null if no restored topic has a hot list, or it is restored under another name */
@@ -20,7 +61,7 @@ export async function restoreHotList(topics: readonly TopicRestore[], target: Re
     outcome,
     note: `The hot list was not restored, because ${reason}.`,
   });
-  if (!target.metadata.topics.some(({ name }) => name === HOT_LIST_SNAPSHOT_TOPIC)) return skip('this cluster has no calculator');
+  if (!hasSnapshotTopic(target)) return skip('this cluster has no calculator');
   if (await hasOwnSnapshot(target)) return skip("this cluster's calculator has its own totals");
   if (topic.name !== input)
     return skip(

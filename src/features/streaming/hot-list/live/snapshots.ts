@@ -7,7 +7,7 @@ import type { ResolvedCluster } from '../../../../model/resolved.js';
 import { buildBatch, encodeContent } from '../../../../wire/kafka-4/batch-builder.js';
 import { ANY_ZNODE_VERSION, type ZooKeeperClient } from '../../../../wire/zookeeper/client.js';
 import { withZooKeeper } from '../../../../wire/zookeeper/with-zookeeper.js';
-import { resetSnapshotOf, snapshotEpochOf, type PartitionBounds, type ResetMode } from '../snapshot-text.js';
+import { resetSnapshotOf, snapshotEpochOf, withEpoch, type PartitionBounds, type ResetMode } from '../snapshot-text.js';
 import { calculatorZnodePath, commitsToZooKeeper } from '../../calculator/commit.js';
 import { readRange } from '../../../../model/read-range.js';
 import { AppError } from '../../../../errors/app-error.js';
@@ -83,13 +83,22 @@ export async function hasOwnSnapshot(context: SnapshotContext): Promise<boolean>
   return record !== null && COMMIT_KEY.exec(record.key?.toString() ?? '')?.groups?.['host'] !== RESTORED;
 }
 
-/** The calculators must be stopped. A snapshot that is missing or corrupt is no obstacle, because a reset is the remedy for that. */
+/** The calculators must be stopped. */
 export async function resetTotals(context: SnapshotContext, mode: ResetMode): Promise<void> {
+  await installSnapshot(context, await snapshotWithoutTotals(context, mode, await inputBoundsOf(context)), 'reset');
+}
+
+/** Before the input topic is restored from its beginning, with these bounds. The calculators must be stopped. */
+export async function discardOwnSnapshot(context: SnapshotContext, bounds: readonly PartitionBounds[]): Promise<void> {
+  await installSnapshot(context, await snapshotWithoutTotals(context, 'recount', bounds));
+}
+
+/** A snapshot that is missing or corrupt is no obstacle, because a reset is the remedy for that. */
+async function snapshotWithoutTotals(context: SnapshotContext, mode: ResetMode, bounds: readonly PartitionBounds[]): Promise<Buffer> {
   const { epoch, offset } = await latestCommit(context);
   const exists = offset !== null && offset >= (await offsetAt(context, 'first')) && offset < (await offsetAt(context, 'end'));
   const snapshot = exists ? ((await recordAt(context, offset))?.value ?? null) : null;
-  const bounds = await inputBoundsOf(context);
-  await installSnapshot(context, resetSnapshotOf({ snapshot, epoch, bounds, mode, now: Date.now() }), 'reset');
+  return resetSnapshotOf({ snapshot, epoch, bounds, mode, now: Date.now() });
 }
 
 async function inputBoundsOf({ admin, resolved }: SnapshotContext): Promise<readonly PartitionBounds[]> {
@@ -112,8 +121,9 @@ async function inputBoundsOf({ admin, resolved }: SnapshotContext): Promise<read
 
 /** @param origin takes the place of the calculator's host in the record's key */
 export async function installSnapshot(context: SnapshotContext, snapshot: Buffer, origin = RESTORED): Promise<void> {
-  const epoch = snapshotEpochOf(snapshot);
-  const content = encodeContent({ key: Buffer.from(`${epoch} ${origin}`), value: snapshot });
+  // Readers drop the hot lists of an earlier epoch, so it must not go back to that of a backup.
+  const epoch = Math.max(snapshotEpochOf(snapshot), (await latestCommit(context)).epoch);
+  const content = encodeContent({ key: Buffer.from(`${epoch} ${origin}`), value: withEpoch(snapshot, epoch) });
   const offset = await context.admin.log.produceBatch(PARTITION, buildBatch([{ offset: 0, time: Date.now(), content }]));
   if (!commitsToZooKeeper(context.resolved.cluster)) return;
   await inZooKeeper(context, async (client, root) => {
