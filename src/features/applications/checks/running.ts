@@ -25,7 +25,7 @@ import { formatList, pluralize } from '../../../util/text.js';
 import { damagedStateRemedy, deletedRecordsRemedy, failingBatchRemedy, holdRemedy, resetCommandOf } from '../model/remedies.js';
 import { parseApplicationState, textOnHost, type ApplicationState } from '../model/state.js';
 import { deployedApplicationsOf, stampOn, type DeployedApplication } from '../plan/deployed.js';
-import { lacksFormerState } from '../plan/lost-state.js';
+import { lacksFormerState, lostPredecessorOf } from '../plan/lost-state.js';
 import { judgeFiles } from './files.js';
 import { impactOfState } from './impact.js';
 import type { ResolvedCluster } from '../../../model/resolved.js';
@@ -82,6 +82,12 @@ function judgeExpectation(one: Observed, resolved: ResolvedCluster, facts: Facts
   const { cluster, deploymentRecord } = resolved;
   const { application, placed, host, service, target } = one;
   const { instance } = placed;
+  const predecessor = lostPredecessorOf(one, resolved, facts);
+  if (predecessor !== undefined && lacksFormerState(one, resolved, facts)) {
+    const restore = conditional(changes('fams-ops restore DIR --applications', application.name, '--limit', host.host));
+    const fix = remedy`Run ${restore}, or ${resetCommandOf(application.name, '--limit', host.host)} to start without it. Then run ${conditional(ops.launch)}.`;
+    return asRootCause([target], crit(target, service.state, `is not running, and lacks the state that it had on ${predecessor}`, fix));
+  }
   const entry = deploymentRecord.deployments.find(
     (other) => other.component === instance.component && (!hasInstances(application) || other.host === host.host),
   );

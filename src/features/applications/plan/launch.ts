@@ -88,7 +88,7 @@ export function planApplications(
             ...new Set(instances.flatMap((one) => [...changedKindNotes(one), ...firstLaunchNotes(one)])),
           ],
     warnings: [
-      ...new Set(instances.filter((one) => lacksFormerState(one, resolved, facts)).map(formerStateWarning)),
+      ...new Set(instances.filter((one) => lacksFormerState(one, resolved, facts)).map((one) => formerStateWarning(one, resolved, facts))),
       ...new Set(renameWarnings(all, cluster, facts)),
       ...writtenFileWarnings(all.filter(isSingle), cluster, facts),
       ...all.flatMap(changedFileWarnings),
