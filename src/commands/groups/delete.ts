@@ -22,7 +22,11 @@ export default class GroupsDelete extends BaseCommand<typeof GroupsDelete, Group
 
   protected override async act({ args, flags }: CommandInput<typeof GroupsDelete>, flow: FlowOptions): Promise<Outcome<GroupDeleteResult>> {
     const { deleteGroup } = await import('../../flows/groups/delete.js');
-    return deleteGroup({ ...flow, group: args.group, topic: flags.topic ?? null, allowDataLoss: flags.allow !== undefined });
+    const { findRemovedApplicationState } = await import('../../features/applications/flows/group-owner.js');
+    return deleteGroup(
+      { ...flow, group: args.group, topic: flags.topic ?? null, allowDataLoss: flags.allow !== undefined },
+      findRemovedApplicationState,
+    );
   }
 
   protected override readonly show = groupDeletedText;

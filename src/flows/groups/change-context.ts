@@ -15,7 +15,7 @@ import { requireGroup } from './lookup.js';
 import { dependentStateOf, type DependentState } from './dependent-state.js';
 import type { ObservedGroup } from './summary.js';
 import { medianHostTime } from '../../model/checks/cluster-clock.js';
-import type { FindGroupOwner, GroupOwner } from './owner.js';
+import type { FindGroupOwner, FindKeptState, GroupOwner } from './owner.js';
 
 export interface GroupChangeContext {
   readonly group: ObservedGroup;
@@ -36,22 +36,28 @@ interface GroupCommand {
   readonly command: string;
   readonly group: string;
   readonly findOwner?: FindGroupOwner;
+  readonly findKeptState?: FindKeptState | undefined;
 }
 
 /** @throws AppError USAGE for an unknown group, NOT_READY if the metadata cannot be read, LOCK_HELD, or any error from `work` */
 export function withGroupChangeContext<R>(
-  { command, group: name, findOwner }: GroupCommand,
+  { command, group: name, findOwner, findKeptState }: GroupCommand,
   options: FlowOptions,
   work: (context: GroupChangeContext, cluster: string) => Promise<R>,
 ): Promise<R> {
   return withCommandRun(
     { command, subject: [escapeInvisibleChars(name)], installs: null, hostPolicy: SKIP_UNREACHABLE },
     options,
-    async (run) => work(await loadGroupChangeContext(run, name, findOwner), run.cluster.name),
+    async (run) => work(await loadGroupChangeContext(run, name, findOwner, findKeptState), run.cluster.name),
   );
 }
 
-export async function loadGroupChangeContext(run: Run, name: string, findOwner?: FindGroupOwner): Promise<GroupChangeContext> {
+export async function loadGroupChangeContext(
+  run: Run,
+  name: string,
+  findOwner?: FindGroupOwner,
+  findKeptState?: FindKeptState,
+): Promise<GroupChangeContext> {
   const { options } = run;
   const observation = await run.observe(options);
   const { resolved, facts } = observation;
@@ -66,7 +72,10 @@ export async function loadGroupChangeContext(run: Run, name: string, findOwner?:
     group,
     ...(owner && { owner }),
     admin,
-    state: dependentStateOf(group, metadata, observation),
+    state: {
+      ...dependentStateOf(group, metadata, observation),
+      keptOn: await findKeptState?.(name, { resolved, facts, live, admin, metadata }),
+    },
     now: () => Date.now() + clockSkewMs,
     samplesSince: (at, topic) => readOffsetSamples(resolved, live, sampleSpanFor(Date.now() + clockSkewMs - at), { topic }),
     reload: async () => (await read()).groups.find((one) => one.name === group.name) ?? null,

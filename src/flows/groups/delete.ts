@@ -8,7 +8,8 @@ import { AppError } from '../../errors/app-error.js';
 import { requireConfirmation } from '../../run/confirm.js';
 import { successOutcome, type FlowOptions, type Outcome } from '../../run/options.js';
 import { withGroupChangeContext, type GroupChangeContext } from './change-context.js';
-import { stateFilesError, stateTopicsNote } from './dependent-state.js';
+import type { FindKeptState } from './owner.js';
+import { keptStateError, stateFilesError, stateTopicsNote } from './dependent-state.js';
 import { refuseActiveConsumers, resolveGroupTopic } from './lookup.js';
 import { requireNoNewCommits, requireNoStandaloneConsumer } from './standalone.js';
 import type { ObservedGroup } from './summary.js';
@@ -37,8 +38,8 @@ const DELETE_TIMEOUT_MS = 10_000;
 const POLL_MS = 500;
 
 /** @throws AppError USAGE for an unknown group or topic, RISK_REFUSED if consumers are active, COMMAND_FAILED if anything remains */
-export function deleteGroup(options: GroupDeleteOptions): Promise<Outcome<GroupDeleteResult>> {
-  return withGroupChangeContext({ command: 'groups delete', group: options.group }, options, async (context, cluster) =>
+export function deleteGroup(options: GroupDeleteOptions, findKeptState?: FindKeptState): Promise<Outcome<GroupDeleteResult>> {
+  return withGroupChangeContext({ command: 'groups delete', group: options.group, findKeptState }, options, async (context, cluster) =>
     successOutcome(cluster, await runGroupDelete(context, options)),
   );
 }
@@ -52,6 +53,7 @@ export async function runGroupDelete(
   if (topic !== null) resolveGroupTopic(group, topic);
   refuseActiveConsumers(group, topic, now());
   if (state.hasFiles && options.allowDataLoss !== true) throw stateFilesError(name);
+  if (typeof state.keptOn === 'string' && options.allowDataLoss !== true) throw keptStateError(name, state.keptOn);
   await requireNoStandaloneConsumer({ group, now, reload }, options);
   const offsets = offsetsOf(group, topic);
   const topics = [...new Set(offsets.map((partition) => partition.topic))];

@@ -11,6 +11,8 @@ export interface DependentState {
   readonly topics: readonly string[];
   /** Whether the application with the group's name has state in files. */
   readonly hasFiles: boolean;
+  /** See FindKeptState. */
+  readonly keptOn?: string | null | undefined;
 }
 
 export function dependentStateOf(
@@ -40,4 +42,11 @@ export const stateFilesError = (name: string): AppError =>
         'If it recognizes repeated records, add --allow data-loss.',
       ],
     },
+  );
+
+export const keptStateError = (name: string, host: string): AppError =>
+  new AppError(
+    'RISK_REFUSED',
+    `The removed application ${name} has left its state on ${host}. If it is added again without its offsets, it could count its input twice (risk: data-loss). Nothing was changed.`,
+    { todo: ['If it will not come back, add --allow data-loss.'] },
   );

@@ -33,3 +33,6 @@ export interface GroupOwnerContext {
 
 /** Null for an ordinary group. */
 export type FindGroupOwner = (name: string, context: GroupOwnerContext) => Promise<GroupOwner | null>;
+
+/** The host on which a removed application with the group's name has left state that depends on its offsets; null if there is none. */
+export type FindKeptState = (name: string, context: GroupOwnerContext) => Promise<string | null>;

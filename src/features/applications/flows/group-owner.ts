@@ -1,14 +1,17 @@
-// The applications' part in `groups reset`: a structured query takes its position from its checkpoint, not from its consumer group.
+// The applications' part in `groups delete` and `groups reset`: a structured query takes its position from its checkpoint, not from its consumer group.
 import { randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { AppError } from '../../../errors/app-error.js';
-import type { FindGroupOwner, GroupOwnerContext, OwnedReset } from '../../../flows/groups/owner.js';
+import type { FindGroupOwner, FindKeptState, GroupOwnerContext, OwnedReset } from '../../../flows/groups/owner.js';
 import type { ObservedGroup } from '../../../flows/groups/summary.js';
 import { readGroupsWithOffsets } from '../../../kafka/live.js';
 import { partitionName } from '../../../model/plan/replicas.js';
 import { KAFKA_COMPONENT } from '../../../model/queries/instances.js';
 import type { ClusterIds } from '../../../model/record-log.js';
 import { groupBy } from '../../../util/collections.js';
+import { readStamp } from '../live/checkpoint/read.js';
+import { applicationPathsOf } from '../model/paths.js';
+import { applicationsOf } from '../model/settings.js';
 import { afterMoves } from '../model/changes.js';
 import { pendingChangesOf, type ApplicationCheckpoint, type StoredCheckpoint } from '../model/checkpoint.js';
 import { isInReach } from '../model/places.js';
@@ -37,6 +40,21 @@ export const findApplicationOfGroup: FindGroupOwner = async (name, context) => {
   const ids = await context.admin.log.ids();
   const group = await groupOf(name, afterMoves(stored), ids, context);
   return { application: name, group, plan: (...reset) => planReset({ application, stored, ids, group }, ...reset) };
+};
+
+/** The facts lack an application that is neither declared nor installed, so its stamp is read from the hosts. */
+export const findRemovedApplicationState: FindKeptState = async (name, context) => {
+  const { resolved, facts, live } = context;
+  const { cluster } = resolved;
+  if (!/^[\w-]{1,100}$/.test(name) || applicationsOf(cluster).some((one) => one.name === name)) return null;
+  const hosts = cluster.hosts.filter((host) => facts.has(host.name));
+  const stamps = await Promise.all(
+    hosts.map((host) =>
+      readStamp({ session: live.session(host.name), signal: live.signal }, applicationPathsOf(name, cluster, host).stamp),
+    ),
+  );
+  const host = hosts[stamps.findIndex((stamp) => stamp !== null && stamp.start !== 'fresh')];
+  return host === undefined || (await hasLauncherOffsets(name, context)) ? null : host.name;
 };
 
 /** Otherwise a consumer in the program uses the group. See QueryRecords.java. */

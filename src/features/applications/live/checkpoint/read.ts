@@ -68,6 +68,11 @@ export async function readLastStart(access: HostAccess, stamp: string): Promise<
   return { start: isMoved ? '' : start, at: (numberOf('time', lines) + 1) * 1000 };
 }
 
+export async function readStamp(access: HostAccess, stamp: string): Promise<Stamp | null> {
+  const [lines = []] = await readSections(access, 'files', [stamp]);
+  return parseStamp(contentsOf('content', lines)[0] ?? null);
+}
+
 const numberOf = (label: string, lines: readonly string[]): number =>
   Number(lines.find((line) => line.startsWith(`${label} `))?.slice(label.length + 1));
 
