@@ -53,6 +53,7 @@ export type WorkloadImpactKind =
   | 'service-stopped'
   | 'service-suspended'
   | 'service-absent'
+  | 'hot-list-waits'
   | 'hot-list-late'
   | 'hot-list-input'
   | 'hot-list-malformed'

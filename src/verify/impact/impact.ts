@@ -28,7 +28,8 @@ const IMPLIED: Readonly<Partial<Record<ImpactKind, readonly ImpactKind[]>>> = {
   'primary-unknown': ['standby-unknown'],
   'connect-down': ['connector-failed', 'connector-behind', 'connector-unknown'],
   'standby-incomplete': ['standby-behind', 'standby-unknown'],
-  'hot-list-stale': ['hot-list-unknown', 'hot-list-late', 'hot-list-input', 'hot-list-malformed', 'hot-list-site'],
+  'hot-list-waits': ['hot-list-late'],
+  'hot-list-stale': ['hot-list-waits', 'hot-list-unknown', 'hot-list-late', 'hot-list-input', 'hot-list-malformed', 'hot-list-site'],
 };
 
 export function impactOf(reports: readonly CheckReport[], observation: Observation): Impact {

@@ -124,6 +124,7 @@ export const WORKLOAD_WORDINGS: Readonly<Record<WorkloadImpactKind, Wording>> = 
   'service-stopped': minor((targets) => are(components(targets), `stopped on ${hosts(targets)}`)),
   'service-suspended': minor((targets) => are(components(targets), `suspended on ${hosts(targets)}`)),
   'service-absent': minor((targets) => are(components(targets), `not installed on ${hosts(targets)}`)),
+  'hot-list-waits': minor(() => 'the hot list is not updated until Spark runs'),
   'hot-list-late': minor(() => 'the hot list lags behind'),
   'hot-list-input': minor(() => 'the hot list gets no new views'),
   'hot-list-malformed': minor(() => 'the hot list leaves out malformed records'),

@@ -86,6 +86,7 @@ it.each([
 });
 
 it.each([
+  ['calculator.counts', 'waiting-for-cores', 'the hot list is not updated until Spark runs'],
   ['calculator.records', null, 'the hot list leaves out malformed records'],
   ['calculator.log', 'stopped', 'the hot list gets no new views'],
   ['calculator.log', 'filtered', 'the hot list gets no new views'],

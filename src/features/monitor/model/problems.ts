@@ -186,7 +186,7 @@ function excuseOf(cause: Judged, severity: Problem['severity'], command: string 
   if (isOfApplication(cause) && !(command === 'launch' && (cause.value === 'absent' || cause.value === 'stopped'))) return 0;
   const isExplained =
     (ROLLING_COMMANDS.includes(command) && hostsDown <= 1 && (isDisturbedBy(cause, 'restart') || cause.tier === 'streaming')) ||
-    (command === 'launch' && cause.tier === 'streaming') ||
+    ((command === 'launch' || command === 'hot reset') && cause.tier === 'streaming') ||
     ((command === 'provision' || command === 'failover') && isDisturbedBy(cause, command));
   return isExplained ? EXCUSED_MS.critical : 0;
 }

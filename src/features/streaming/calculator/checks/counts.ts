@@ -17,7 +17,11 @@ export const calculatorCounts = check({
   dependsOn: [SPARK_MASTER, SPARK_WORKER, HOT_LIST_JOB],
   transient: true,
   limits: { silentSeconds: 60, batchSeconds: 60 },
-  impact: { crit: 'hot-list-stale', unknown: 'hot-list-unknown' },
+  impact: ({ status, value }) => {
+    // It only warns if Spark was stopped on purpose.
+    if (status === 'warn') return value === 'waiting-for-cores' ? 'hot-list-waits' : null;
+    return status === 'crit' ? 'hot-list-stale' : 'hot-list-unknown';
+  },
   explain:
     'One calculator is active and processes and commits each batch; any others are on standby. Critical if none is processing: the ' +
     'calculator is not running, has not reported its state for silentSeconds, is waiting for cores, has failed, or is active but has ' +
