@@ -91,13 +91,19 @@ describeCluster('a Kafka Streams application', options, ({ bed, fams, kcat }) =>
     await expectNextCount('4');
   });
 
-  it('a program with files keeps its group until they are reset', async () => {
+  it('a program with files keeps its group until they are reset, also once it is removed', async () => {
     writeBesideInventory(fams, 'ledger.sh', '#!/bin/sh\necho row >>"$FAMS_OPS_CHECKPOINT/rows"\nexec sleep 86400\n');
     await fams.writeInventory({ applications: [{ name: 'ledger', type: 'command', file: 'ledger.sh' }] });
     await fams.succeedDespite(['kafka.lag'], 'launch', '--yes');
     await bed.operator(['kcat', '-b', `${bed.address(1)}:9092`, '-G', 'ledger', '-o', 'beginning', '-e', '-q', 'orders']);
     await fams.succeed('stop', 'ledger');
     expect((await fams.fail(5, 'RISK_REFUSED', 'groups', 'delete', 'ledger', '--yes')).todo.join()).toContain('applications reset ledger');
+    await fams.writeInventory({ applications: [] });
+    await fams.succeedDespite(['kafka.lag'], 'launch', 'ledger', '--yes');
+    expect((await fams.fail(5, 'RISK_REFUSED', 'groups', 'delete', 'ledger', '--yes')).what).toContain('has left its state');
+    await fams.writeInventory({ applications: [{ name: 'ledger', type: 'command', file: 'ledger.sh' }] });
+    await fams.succeedDespite(['kafka.lag'], 'launch', '--yes');
+    await fams.succeed('stop', 'ledger');
     await fams.succeed('applications', 'reset', 'ledger', '--yes');
     await fams.succeed('groups', 'delete', 'ledger', '--yes');
   });
