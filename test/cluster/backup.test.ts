@@ -62,6 +62,7 @@ describeGenerations('backup and restore', options, ({ bed, generation, fams, fau
   });
 
   it.runIf(isKafka4)('has a source with committed and aborted transactions', async () => {
+    await kcat.awaitCoordinator('orders', 'tx');
     await kcat.produce(
       'orders',
       numbered(30, (i) => `committed ${i}`),

@@ -125,6 +125,11 @@ export class Kcat {
     return this.bounds(topic, partitions, -2);
   }
 
+  /** kcat waits only 5 s for the coordinator, whose topic the first transaction creates. An empty transaction can be repeated. */
+  async awaitCoordinator(topic: string, transaction: string): Promise<void> {
+    await this.ask(['-P', '-t', topic, '-X', `transactional.id=${transaction}`]);
+  }
+
   private async bounds(topic: string, partitions: number, time: -1 | -2): Promise<readonly number[]> {
     const wanted = Array.from({ length: partitions }, (_, i) => ['-t', `${topic}:${i}:${time}`]).flat();
     const lines = (await this.ask(['-Q', ...wanted])).split('\n').filter((line) => line !== '');
