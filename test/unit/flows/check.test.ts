@@ -51,7 +51,9 @@ it(
       'ok can reach 127.0.0.2 on 4 ports (1 in use)',
       'ok can reach 127.0.0.1 on 4 ports (0 in use)',
     ]);
-    expect(result.checks.filter(({ status, fix }) => (status === 'ok') !== (fix === ''))).toEqual([]);
+    // host.fsync passes with advice if this machine's disk is slow or busy.
+    const steady = result.checks.filter(({ id, status }) => id !== 'host.fsync' || status !== 'ok');
+    expect(steady.filter(({ status, fix }) => (status === 'ok') !== (fix === ''))).toEqual([]);
     expect(readdirSync(join(dir, '127.0.0.1'))).toEqual(['kafka-logs']);
     expect(readdirSync(join(dir, '127.0.0.2'))).toEqual([]);
   },
