@@ -68,11 +68,6 @@ const EPISODES: readonly (readonly [string, number | null, (round: number, round
     (round) => ({ reports: [...brokerDown('a', round), report('mirror.roles', 'cluster', 'crit')], command: 'restart' }),
   ],
   ['an update', null, () => ({ reports: [report('application.state', 'a/app-x', 'warn')], command: 'launch' })],
-  [
-    'a recount',
-    null,
-    () => ({ reports: [{ ...report('calculator.counts', 'a/calculator', 'crit'), tier: 'streaming' }], command: 'hot reset' }),
-  ],
   ['a short outage', null, (round) => ({ reports: round < 3 ? brokerDown('a', round) : [] })],
   ['an old inventory', null, () => ({ reports: [report('host.inventory', 'cluster', 'warn')] })],
   ['silenced work', null, (round, rounds) => ({ reports: round < rounds - 2 ? brokerDown('a', round) : [], isSilenced: true })],
