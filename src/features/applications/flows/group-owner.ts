@@ -1,4 +1,4 @@
-// The applications' part in `groups delete` and `groups reset`: a structured query takes its position from its checkpoint, not from its consumer group.
+// The applications' part in changing a consumer group: the position in a query's checkpoint, and the state of a removed program.
 import { randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { AppError } from '../../../errors/app-error.js';

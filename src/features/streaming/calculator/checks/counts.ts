@@ -18,7 +18,7 @@ export const calculatorCounts = check({
   transient: true,
   limits: { silentSeconds: 60, batchSeconds: 60 },
   impact: ({ status, value }) => {
-    // It only warns if Spark was stopped on purpose.
+    // A calculator without cores is a warning, and not critical, if Spark was stopped on purpose.
     if (status === 'warn') return value === 'waiting-for-cores' ? 'hot-list-waits' : null;
     return status === 'crit' ? 'hot-list-stale' : 'hot-list-unknown';
   },
