@@ -29,7 +29,7 @@ import { withFullDisksRepaired } from './provision/full-disks.js';
 import { launchWarnings, withLaunchWarnings } from './provision/launch-warnings.js';
 import { withMovedHosts } from './provision/moved-hosts.js';
 import { withPendingRemovals } from './provision/pending-removals.js';
-import { addPreflightResults } from './provision/preflight.js';
+import { addPreflightResults, withSharedLimits } from './provision/preflight.js';
 import { addUnregisterNodesStage, readRegisteredNodes } from './provision/unregister-nodes.js';
 import type { Outcome } from '../run/options.js';
 import { reconcile, type Reconciler } from '../run/reconcile/reconcile.js';
@@ -153,9 +153,10 @@ export async function planKafkaTier(
   const usersPlan = replaced.length === 0 ? users : withoutAccessChanges(users);
   const kafka = await addUnregisterNodesStage(decideProvision(probed, run, replaced, usersPlan), observed);
   const unchecked = protectClients(kafka, probed, run.options, 'all');
+  const ofBothTiers = probing && warnsAboutLaunch ? withSharedLimits(unchecked, observed) : null;
   const [checked, forLaunch] = await Promise.all([
-    addPreflightResults(unchecked, kafkaTierOf(observed), observed, probing),
-    probing && warnsAboutLaunch ? launchWarnings(unchecked, observed, run) : [],
+    addPreflightResults(unchecked, kafkaTierOf(observed), ofBothTiers ?? observed, probing),
+    ofBothTiers === null ? [] : launchWarnings(unchecked, ofBothTiers, run),
   ]);
   let decision = withLaunchWarnings(checked, forLaunch);
   for (const participant of participants) decision = await participant.plan(decision, observed, run, probing);

@@ -62,9 +62,9 @@ export class ClusterReadCache implements EvidenceReadContext {
     this.reachable = this.resolved.cluster.hosts.map(({ name }) => name).filter((host) => !scope.failures.has(host));
   }
 
-  /** Returns a cache for a new ResolvedCluster. Keeps only the host facts, because all other data depends on the resolved cluster. */
-  withResolved(resolved: ResolvedCluster, live = this.live): ClusterReadCache {
-    const kept = this.#entries.filter(({ source }) => source === facts);
+  /** Returns a cache for a new ResolvedCluster. Keeps only the host facts and `shared`, because other data depends on the resolved cluster. */
+  withResolved(resolved: ResolvedCluster, live = this.live, shared: readonly EvidenceSource[] = []): ClusterReadCache {
+    const kept = this.#entries.filter(({ source }) => source === facts || shared.includes(source));
     return new ClusterReadCache({ ...this.#scope, resolved, live }, kept);
   }
 

@@ -7,7 +7,7 @@ import type { ProvisionDecision } from '../../run/participants.js';
 import type { ReconcileDecision } from '../../run/reconcile/reconcile.js';
 import type { Run } from '../../run/run.js';
 import { findMissingSoftware } from '../../run/software.js';
-import { addPreflightResults, changesHost } from './preflight.js';
+import { addPreflightResults, changesAnyHost } from './preflight.js';
 
 const warning = (problem: string, remedy: string): string => `warning: "fams-ops launch" will not work: ${problem}. ${remedy}`;
 
@@ -28,7 +28,7 @@ export async function launchWarnings(
   const { resolved } = observed;
   const isLaunched = expectedComponentFilter(resolved);
   const pending = filterComponents(resolved, (component) => !isLaunched(component));
-  if (pending.placed.length === 0 || isRefused(decision) || !decision.stages.some(({ actions }) => actions.some(changesHost))) return [];
+  if (pending.placed.length === 0 || isRefused(decision) || !changesAnyHost(decision)) return [];
   const blockersIn = async (scope: ResolvedCluster, probing: boolean): Promise<readonly AppError[]> =>
     (await addPreflightResults(decision, scope, observed, probing)).blockers ?? [];
   // Both tiers share the memory and the disks. Kafka's own preflight checks probe the hosts for Kafka.

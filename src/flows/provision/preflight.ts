@@ -3,6 +3,7 @@ import type { Action, ActionKind, Stage } from '../../model/plan/action.js';
 import type { ResolvedCluster } from '../../model/resolved.js';
 import { dropUnreachableHosts } from '../../plan/component-filter.js';
 import { preflightChecks } from '../../verify/preflight/checks.js';
+import { hostOsLimitsSource } from '../../verify/preflight/sources.js';
 import { runPreflight, checksNeedingOnlyHostFacts } from '../../verify/run-preflight.js';
 import { gatherCheckEvidence } from '../../verify/gather.js';
 import type { ObservationWithReadCache } from '../../run/observe.js';
@@ -22,6 +23,16 @@ const ADMIN_API_ACTIONS: readonly ActionKind[] = [
 ];
 export const changesHost = ({ kind }: Pick<Action, 'kind'>): boolean => !ADMIN_API_ACTIONS.includes(kind);
 
+export const changesAnyHost = ({ stages }: ReconcileDecision): boolean => stages.some(({ actions }) => actions.some(changesHost));
+
+/** Begins to read the limits of each host for all its services, so that the preflight checks of both tiers start Java only once. */
+export function withSharedLimits(decision: ReconcileDecision, observed: ObservationWithReadCache): ObservationWithReadCache {
+  if (decision.refusals.length > 0 || !changesAnyHost(decision)) return observed;
+  const reads = observed.reads.withResolved(dropUnreachableHosts(observed.resolved, observed.facts));
+  reads.each(hostOsLimitsSource);
+  return { ...observed, reads };
+}
+
 /**
  * Runs the preflight checks and adds their results to `decision`, unless it already has errors that abort the command.
  * @param scope the part of the cluster that the decision covers; hosts without facts are skipped
@@ -35,9 +46,8 @@ export async function addPreflightResults<S extends Stage>(
 ): Promise<ReconcileDecision<S>> {
   if (decision.refusals.length > 0) return decision;
   const observed = dropUnreachableHosts(scope, facts);
-  const probe = probing && decision.stages.some(({ actions }) => actions.some(changesHost));
-  const checks = probe ? preflightChecks : checksNeedingOnlyHostFacts;
-  const gathered = await gatherCheckEvidence(checks, reads.withResolved(observed));
+  const checks = probing && changesAnyHost(decision) ? preflightChecks : checksNeedingOnlyHostFacts;
+  const gathered = await gatherCheckEvidence(checks, reads.withResolved(observed, reads.live, [hostOsLimitsSource]));
   const { errors, notes } = runPreflight(checks, gathered, observed);
   return { ...decision, notes: [...decision.notes, ...notes], blockers: [...(decision.blockers ?? []), ...errors] };
 }
