@@ -1,6 +1,8 @@
 // Restores the calculator's snapshot, which refers to source offsets.
 import { AppError } from '../../../../errors/app-error.js';
 import { isServiceActive } from '../../../../service-files/actions.js';
+import { isDeployed } from '../../../../model/deployments.js';
+import { placedInstancesOf } from '../../../../model/queries/instances.js';
 import { HOT_LIST_JOB, PRODUCER_JOB } from '../../../../model/queries/jobs.js';
 import { HOT_LIST_SNAPSHOT_TOPIC } from '../../../../model/queries/internal-topics.js';
 import { countedRangesOf, isSendingSamples, withCountedRanges, type CountedRange } from '../../../streaming/index.js';
@@ -22,9 +24,25 @@ export interface HotListPlan {
 
 const hasSnapshotTopic = ({ metadata }: RestoreTarget): boolean => metadata.topics.some(({ name }) => name === HOT_LIST_SNAPSHOT_TOPIC);
 
+/** A calculator that only this machine cannot reach would commit its old totals over the restored ones. */
+function requireReachableCalculators({ resolved, facts }: RestoreTarget): void {
+  const launched = { deployments: resolved.deploymentRecord.deployments.filter(({ isCarried }) => isCarried !== true) };
+  const lost = placedInstancesOf(resolved, HOT_LIST_JOB)
+    .map(({ instance }) => instance.host.name)
+    .find((host) => !facts.has(host) && isDeployed(launched, HOT_LIST_JOB, host));
+  if (lost === undefined) return;
+  throw new AppError('NOT_READY', `${lost} cannot be reached, and its calculator may still be counting. Nothing was changed.`, {
+    where: { host: lost },
+    todo: [
+      `Once it is back, run "fams-ops stop ${HOT_LIST_JOB}", and then the same command again.`,
+      `If the host is lost, give its ${HOT_LIST_JOB} role to another one in the inventory.`,
+    ],
+  });
+}
+
 /**
  * If the calculator's input is restored from its beginning, its offsets would skip new records or count restored ones twice.
- * @throws AppError NOT_READY if the producer or the calculator runs, and would disturb the restore
+ * @throws AppError NOT_READY if the producer or the calculator runs or may run, and would disturb the restore
  */
 export async function planHotList(topics: readonly TopicRestore[], target: RestoreTarget): Promise<HotListPlan> {
   const { resolved, facts } = target;
@@ -34,9 +52,11 @@ export async function planHotList(topics: readonly TopicRestore[], target: Resto
   );
   const isWritten = (name: string): boolean => topics.some((topic) => topic.name === name && recordsToWrite(topic) > 0);
   const isCalculatorActive = [...facts.values()].some(({ services }) => isServiceActive(services[HOT_LIST_JOB]));
+  const disturbsCalculator = input !== undefined || isWritten(calculator.output);
+  if (disturbsCalculator) requireReachableCalculators(target);
   const running = [
     ...(isWritten(producer.topic) && isSendingSamples(resolved, facts) ? [PRODUCER_JOB] : []),
-    ...(isCalculatorActive && (input !== undefined || isWritten(calculator.output)) ? [HOT_LIST_JOB] : []),
+    ...(isCalculatorActive && disturbsCalculator ? [HOT_LIST_JOB] : []),
   ];
   if (running.length > 0)
     throw new AppError('NOT_READY', `Topics of this restore are in use by the ${running.join(' and the ')}. Nothing was changed.`, {
