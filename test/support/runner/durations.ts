@@ -40,6 +40,7 @@ export const DURATIONS: Readonly<Record<string, number>> = {
   'cluster/applications-shared': 700,
   'cluster/applications-state': 600,
   'cluster/applications-streams': 200,
+  'cluster/applications-successor': 300,
   'cluster/applications-table-formats': 700,
   'cluster/applications-zookeeper': 200,
   'cluster/backup': 520,

@@ -86,7 +86,7 @@ function judgeExpectation(one: Observed, resolved: ResolvedCluster, facts: Facts
   if (predecessor !== undefined && lacksFormerState(one, resolved, facts)) {
     const restore = conditional(changes('fams-ops restore DIR --applications', application.name, '--limit', host.host));
     const fix = remedy`Run ${restore}, or ${resetCommandOf(application.name, '--limit', host.host)} to start without it. Then run ${conditional(ops.launch)}.`;
-    return asRootCause([target], crit(target, service.state, `is not running, and lacks the state that it had on ${predecessor}`, fix));
+    return asRootCause([target], crit(target, service.state, `is not running, and lacks any state that it had on ${predecessor}`, fix));
   }
   const entry = deploymentRecord.deployments.find(
     (other) => other.component === instance.component && (!hasInstances(application) || other.host === host.host),

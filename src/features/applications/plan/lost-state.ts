@@ -26,7 +26,7 @@ interface Expectation {
   readonly deploymentRecord: DeploymentRecord;
 }
 
-/** The lost host whose place a new instance takes. Its instance is taken to have had state if another one has some. */
+/** The lost host whose place a new instance takes. Its instance is taken to have had state, unless the others show that they have none. */
 export function lostPredecessorOf(
   { application, placed: { instance } }: DeployedApplication,
   { cluster, deploymentRecord }: Expectation,
@@ -34,7 +34,9 @@ export function lostPredecessorOf(
 ): HostName | undefined {
   const launched = deploymentRecord.deployments.filter(({ component }) => component === instance.component);
   const isNew = hasInstances(application) && launched.every(({ host }) => host !== instance.host.name);
-  if (!isNew || !launched.some((one) => hasApplicationState(one, cluster, facts))) return undefined;
+  if (!isNew || application.state === 'cache') return undefined;
+  const haveState = launched.map((one) => hasApplicationState(one, cluster, facts));
+  if (haveState.includes(false) && !haveState.includes(true)) return undefined;
   return launched.find(({ host }) => !facts.has(host) && !hostsOf(application).includes(host))?.host;
 }
 
@@ -67,5 +69,5 @@ export function formerStateWarning(deployed: DeployedApplication, expectation: E
   const predecessor = lostPredecessorOf(deployed, expectation, facts);
   return predecessor === undefined
     ? `application ${name} had state before the cluster was built again, and is held if that is gone. Run "fams-ops restore DIR" first: it also restores the topics, which it can no longer do once they have new records`
-    : `application ${name} is held on ${host} without the state that it had on ${predecessor}. First run "fams-ops restore DIR --applications ${name} --limit ${host}", or "fams-ops applications reset ${name} --limit ${host}" to start without it`;
+    : `application ${name} is held on ${host} without any state that it had on ${predecessor}. First run "fams-ops restore DIR --applications ${name} --limit ${host}", or "fams-ops applications reset ${name} --limit ${host}" to start without it`;
 }
